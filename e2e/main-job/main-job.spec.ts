@@ -1,10 +1,10 @@
 import type { Locator } from '@playwright/test';
 import { testIds } from '../../src/page/ui/test-ids.ts';
 import { expect, test } from '../support/fixtures.ts';
-import { doMainJob, mouseOf, type Card } from '../support/main-job.ts';
+import { drawAndExport, mouseOf, type PaletteCard } from '../support/main-job.ts';
 
 test('with the mouse, green takes 6 actions, Mermaid 2 and the zip 2', async ({ designer }) => {
-  await doMainJob(designer, mouseOf(designer), 'On the masters');
+  await drawAndExport(designer, mouseOf(designer), 'On the masters');
 });
 
 test('the keyboard takes as many actions', async ({ designer }) => {
@@ -23,9 +23,9 @@ test('the keyboard takes as many actions', async ({ designer }) => {
     await page.keyboard.press('Enter');
   };
   // The palette is one Tab stop, inside which the arrow keys move.
-  const add = async (card: Card): Promise<void> => {
+  const add = async (card: PaletteCard): Promise<void> => {
     await walkTo(page.getByTestId(testIds.palette).locator('[tabindex="0"]'), 'Shift+Tab');
     await press(canvas.paletteEntry(card), 'ArrowDown');
   };
-  await doMainJob(designer, { add, press }, 'On the masters');
+  await drawAndExport(designer, { add, press }, 'On the masters');
 });

@@ -10,18 +10,18 @@ export const cards = [
   'control-plane',
   'control-plane',
 ] as const;
-export type Card = (typeof cards)[number];
+export type PaletteCard = (typeof cards)[number];
 
 interface Hand {
-  readonly add: (card: Card) => Promise<void>;
+  readonly add: (card: PaletteCard) => Promise<void>;
   readonly press: (button: Locator) => Promise<void>;
 }
 
-export const button = (page: Page, name: string): Locator =>
+export const buttonNamed = (page: Page, name: string): Locator =>
   page.getByRole('button', { name, exact: true });
 
 /** From an empty page to the verdict, to Mermaid and to the zip. Each use of the hand is one action. */
-export async function doMainJob(
+export async function drawAndExport(
   designer: DesignerPage,
   { add, press }: Hand,
   etcd: string,
@@ -34,15 +34,15 @@ export async function doMainJob(
     await expect(verdict.counts).toHaveText('Problems');
     await expect(designer.view.or(designer.inspector.root)).toHaveCount(0);
   }
-  await press(button(page, etcd));
+  await press(buttonNamed(page, etcd));
   await expect(verdict.sentence).toHaveText('Survives any one host');
   await expect(canvas.shape('vip', 'api-vip')).toBeAttached();
   await expect(verdict.counts).toHaveText('Problems');
 
   await press(page.locator('[data-action=show-mermaid]'));
   await expect(designer.mermaid.picture).toBeVisible();
-  await press(button(page, 'Copy'));
-  await expect(button(page, 'Copied')).toBeVisible();
+  await press(buttonNamed(page, 'Copy'));
+  await expect(buttonNamed(page, 'Copied')).toBeVisible();
   const text = await page.evaluate(() => navigator.clipboard.readText());
   expect(text).toMatch(/^flowchart [^]*master-1[^]*api-vip/);
   expect(text).not.toContain('%% quorate');
@@ -50,7 +50,7 @@ export async function doMainJob(
   await press(page.locator('[data-action=show-files]'));
   await expect(designer.files.state).toContainText('A draft');
   const download = page.waitForEvent('download');
-  await press(button(page, 'Download as a draft'));
+  await press(buttonNamed(page, 'Download as a draft'));
   const zip = await download;
   const title = etcd === 'On the masters' ? 'Three-masters' : 'Three-masters-with-external-etcd';
   expect(zip.suggestedFilename()).toBe(`${title}-configs-draft.zip`);

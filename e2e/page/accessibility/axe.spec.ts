@@ -63,10 +63,9 @@ test('a design is drawn, edited and undone by keyboard alone', async ({ designer
   await page.keyboard.press('Enter');
   await expect(canvas.shapes('etcd')).toHaveCount(1);
 
-  // From the last entry of the palette Tab leads through the decisions into the canvas.
+  // From any entry of the palette Tab leads through the decisions into the canvas.
   await expect(canvas.decisions.filter({ hasText: 'etcd' })).toBeVisible();
-  await canvas.paletteEntry('vip').focus();
-  await page.keyboard.press('Tab');
+  await canvas.paletteEntry('worker').focus();
   for (const word of await canvas.decisions.all()) {
     await page.keyboard.press('Tab');
     await expect(word).toBeFocused();

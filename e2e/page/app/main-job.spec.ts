@@ -1,19 +1,25 @@
 import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expect, test } from '../../support/fixtures.ts';
-import { button, cards, doMainJob, mouseOf, type Card } from '../../support/main-job.ts';
+import {
+  buttonNamed,
+  cards,
+  drawAndExport,
+  mouseOf,
+  type PaletteCard,
+} from '../../support/main-job.ts';
 import { placedIn } from '../../support/pages/canvas.ts';
 
 test.use({ preloads: true });
 
 test('external etcd takes as many actions as stacked etcd', async ({ designer }) => {
-  await doMainJob(designer, mouseOf(designer), 'On its own hosts');
+  await drawAndExport(designer, mouseOf(designer), 'On its own hosts');
 });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   test('a finger takes as many actions', async ({ designer }) => {
-    const add = (card: Card) => designer.canvas.paletteEntry(card).tap();
-    await doMainJob(designer, { add, press: (each) => each.tap() }, 'On the masters');
+    const add = (card: PaletteCard) => designer.canvas.paletteEntry(card).tap();
+    await drawAndExport(designer, { add, press: (each) => each.tap() }, 'On the masters');
   });
 });
 
@@ -46,19 +52,19 @@ test('zones after hosts take their share, and leave the hosts that the user plac
 }) => {
   const { page, canvas, verdict } = designer;
   for (const card of cards) await canvas.paletteEntry(card).click();
-  await button(page, 'On the masters').click();
+  await buttonNamed(page, 'On the masters').click();
   const dropZone = () => canvas.dropFromPalette('zone', { x: 1250, y: 400 });
   await dropZone();
   await expect(designer.toast('zone-a holds all 5 hosts.')).toBeVisible();
   await canvas.carryFromPalette('zone', { x: 1250, y: 400 });
   await expect(verdict.root).toContainText('lb-2 and master-2 move to zone-b');
   await page.mouse.up();
-  await button(page, 'Leave it empty').click();
+  await buttonNamed(page, 'Leave it empty').click();
   await expect(canvas.shape('host', 'master-2')).toHaveAccessibleName(placedIn('zone', 'zone-a'));
   await designer.undoButton().click();
-  await expect(button(page, 'Move master-3 to a new zone')).toBeVisible();
+  await expect(buttonNamed(page, 'Move master-3 to a new zone')).toBeVisible();
   await dropZone();
   await expect(designer.toast('master-3 moved to zone-c.')).toBeVisible();
-  await button(page, 'Yes').click();
+  await buttonNamed(page, 'Yes').click();
   await expect(verdict.sentence).toHaveText('Survives any one host or zone');
 });

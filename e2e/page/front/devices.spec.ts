@@ -13,8 +13,8 @@ test('with your own load balancer, the load balancers become devices', async ({
   await inspector.changeFront();
   await expect(designer.frontChoice('external')).toContainText('Turns lb-1, lb-2 into devices');
   await designer.chooseBalancerOf('external');
-  await page.getByRole('button', { name: 'In zone-a and zone-b' }).click();
-  await page.getByRole('button', { name: 'By BGP' }).click();
+  await verdict.choose('In zone-a and zone-b');
+  await verdict.choose('By BGP');
   await expect(verdict.survives('zone')).toBeVisible();
   const { hosts, endpoints } = await designer.topology();
   expect(hosts).toHaveLength(before.hosts.length - 2);

@@ -18,11 +18,20 @@ muc-wk-01\t10.40.2.31\tMUC\tWorker\tesx-muc-01
 muc-wk-02\t10.40.2.32\tMUC\tWorker\tesx-muc-02`;
 
 for (const front of ['dns', 'external'] as const) {
-  test(`three routed sites reach green and a zip in eleven actions: ${front}`, async ({
+  test(`three routed sites reach green and a zip in thirteen actions: ${front}`, async ({
     designer,
   }) => {
     const { page, inspector, verdict } = designer;
     const click = (name: string) => () => page.getByRole('button', { name, exact: true }).click();
+    // A question with more than two answers has them in a menu.
+    const answer = (name: string) => [
+      click('Answer…'),
+      () =>
+        page
+          .getByRole('menuitem', { name })
+          .click()
+          .then(() => designer.judged()),
+    ];
     await page.evaluate((text) => navigator.clipboard.writeText(text), hosts);
     const actions: readonly (() => Promise<unknown>)[] = [
       () => page.keyboard.press('Control+v'),
@@ -38,7 +47,7 @@ for (const front of ['dns', 'external'] as const) {
           ? designer.frontChoice(front).click()
           : designer.chooseBalancerOf(front));
       },
-      ...(front === 'external' ? [click('In FRA and MUC'), click('By DNS (GSLB)')] : []),
+      ...(front === 'external' ? ['In FRA and MUC', 'By DNS (GSLB)'].flatMap(answer) : []),
       () => designer.press('show-hosts'),
       () =>
         inspector.enter(
@@ -53,7 +62,7 @@ for (const front of ['dns', 'external'] as const) {
     await expect(verdict.sentence).toHaveText('Survives any one host, hypervisor or zone');
     await expect(designer.files.state).toHaveText(label('files:state.ready'));
     const files = readZip(await bytesOf(await designer.files.downloadZip()));
-    expect(actions.length + 1).toBeLessThanOrEqual(11);
+    expect(actions.length + 1).toBeLessThanOrEqual(13);
     const order = [...files].find(([path]) => /network-team\.md$|\.zone$/.test(path))?.[1].text;
     expect(order).toContain('k8s.corp.test');
     expect(order).toContain(front === 'dns' ? '10.40.2.5' : 'GSLB');

@@ -56,9 +56,11 @@ test('a list of hosts and one answer give the design behind the company’s load
     .click();
   await expect(dialog.getByRole('listitem')).toHaveCount(1);
   await dialog.getByRole('button', { name: /^Use this design.*load balancer outside/ }).click();
-  await verdict.root.getByRole('button', { name: /^In \S+ and \S+$/ }).click();
-  await verdict.root.getByRole('button', { name: 'By BGP' }).click();
-  await expect(verdict.sentence).toHaveText('Survives any two hosts or one zone');
+  await verdict.choose(/^In \S+ and \S+/);
+  await verdict.choose('By BGP');
+  await expect(verdict.sentence).toHaveText(
+    'Survives any two hosts or one zone (one of api-1 and api-2 must stay up)',
+  );
   await expect(canvas.root).toContainText('muc-cp01');
 });
 

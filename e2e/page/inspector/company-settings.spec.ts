@@ -11,11 +11,15 @@ fra2-k8s-cp01\t10.20.2.11\tFRA-2\tmaster
 fra2-k8s-cp02\t10.20.2.12\tFRA-2\tmaster
 muc-k8s-cp01\t10.30.1.11\tMUC\tmaster`;
 
-test('the cluster of a bank takes at most 26 actions to a zip without examples', async ({
+test('the cluster of a bank takes at most 28 actions to a zip without examples', async ({
   designer,
 }) => {
   const { page, canvas, inspector, verdict } = designer;
   const click = (name: string | RegExp) => () => page.getByRole('button', { name }).click();
+  const answer = (name: string) => [
+    () => designer.judged().then(click('Answer…')),
+    () => page.getByRole('menuitem', { name }).click(),
+  ];
   const enter = (name: string, value: string) => () =>
     inspector.enter(page.getByRole('main').getByLabel(name, { exact: true }), value);
   await page.evaluate((text) => navigator.clipboard.writeText(text), masters);
@@ -28,9 +32,9 @@ test('the cluster of a bank takes at most 26 actions to a zip without examples',
     () => canvas.select(canvas.shape('external-lb', 'api')),
     enter('Name', 'f5'),
     enter('Address', 'k8s-api.bank.example'),
-    click('In FRA-1 and FRA-2'),
+    ...answer('In FRA-1 and FRA-2'),
     click(/^On the masters$/),
-    click('By BGP'),
+    ...answer('By BGP'),
     () => designer.press('show-hosts'),
     enter('Backups go to', 'backup.bank.example'),
     enter('Log in over ssh as', 'ops'),
@@ -48,10 +52,10 @@ test('the cluster of a bank takes at most 26 actions to a zip without examples',
     () => designer.press('show-files'),
   ];
   for (const action of actions) await action();
-  await expect(verdict.sentence).toHaveText('Survives any two hosts or one zone');
+  await expect(verdict.sentence).toHaveText(/^Survives any two hosts or one zone \(one of /);
   await expect(designer.files.state).toHaveText(label('files:state.ready'));
   const download = await designer.files.downloadZip();
-  expect(actions.length + 1).toBeLessThanOrEqual(26);
+  expect(actions.length + 1).toBeLessThanOrEqual(28);
 
   expect(download.suggestedFilename()).toBe('Five-masters-in-three-zones-configs.zip');
   await designer.files.chooseInstaller();

@@ -1,4 +1,3 @@
-import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { topology } from '../../../src/testing/topology-builder.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy, partOfLabel, wholeLabel } from '../../support/labels.ts';
@@ -162,7 +161,7 @@ test('lost requests are amber in the line and in What if, until the button ends 
   await expect(verdict.sentence).toHaveAttribute('data-colour', 'green');
 });
 
-test('the answers give way to a long verdict, and return in a wider window', async ({
+test('a long verdict is never cut, and a repair gets its button back in a wider window', async ({
   designer,
 }) => {
   const { page, verdict } = designer;
@@ -186,7 +185,12 @@ test('the answers give way to a long verdict, and return in a wider window', asy
     await page.setViewportSize({ width, height: 720 });
     await expect.poll(hiddenPixels).toBe(0);
   }
-  await expect(page.getByTestId(testIds.step)).toHaveCount(2);
+  await designer.startFrom('bad-two-zones-2-1');
+  const repair = verdict.root.getByRole('button', { name: /to a new zone/ });
+  await page.setViewportSize({ width: 900, height: 720 });
+  await expect(repair).toBeHidden();
+  await page.setViewportSize({ width: 1440, height: 720 });
+  await expect(repair).toBeVisible();
 });
 
 test('two stacked masters show their problem before they have a front', async ({ designer }) => {

@@ -16,7 +16,10 @@ export class VerdictDriver {
 
   /** Chooses a repair or an answer from the menu of the line. */
   async choose(name: string | RegExp): Promise<void> {
-    await this.root.getByTestId(testIds.lineMenu).click();
+    await this.root
+      .and(this.root.page().locator('[aria-busy=false]'))
+      .getByTestId(testIds.lineMenu)
+      .click();
     await this.root.page().getByRole('menuitem', { name }).first().click();
   }
 
