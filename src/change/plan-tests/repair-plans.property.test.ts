@@ -11,7 +11,10 @@ import { advise } from '../../verdict/advice/advise.ts';
 import { designAfter } from '../../verdict/advice/next-changes.ts';
 import { planChange } from '../make-plan.ts';
 
-/** Gives each host without an address one in the subnet of its zone, from the number `first`. */
+/**
+ * Gives each host without an address one in the subnet of its zone, from the number `first`. It
+ * confirms guessed addresses, because a plan writes no examples.
+ */
 function withZonalAddresses(design: Topology, first: number): Topology {
   const hosts = design.hosts.map((host, at) => {
     const zone = design.failureDomains.findIndex(({ id }) => id === host.failureDomain);
@@ -19,7 +22,7 @@ function withZonalAddresses(design: Topology, first: number): Topology {
       ? host
       : { ...host, addresses: [`10.${zone + 1}.0.${first + at}`] };
   });
-  return { ...design, hosts };
+  return { ...design, hosts, checks: { ...design.checks, examples: [] } };
 }
 
 /** Clusters in two routed zones, one of which has the quorum. */
