@@ -108,7 +108,10 @@ async function openChoice(page, name) {
   const link = `${page.url()}#${quorate('share', `docs/choices/${name}.topology.yaml`)}`;
   await page.goto('about:blank');
   await page.goto(link);
-  await page.getByTestId(/^(?:step|line-menu)$/).first().waitFor();
+  await page
+    .getByTestId(/^(?:step|line-menu)$/)
+    .first()
+    .waitFor();
 }
 
 /** @type {(page: Page, file: string) => Promise<void>} */
