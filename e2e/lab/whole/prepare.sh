@@ -166,7 +166,7 @@ stage_packages() {
     install -D -m 644 /dev/null parts/kubelet/etc/kubernetes/manifests/.kubelet-keep
     install -D -m 755 -t parts/cri-tools/usr/bin "$cache/programs-$built/bin/crictl"
     install -D -m 755 -t parts/kubernetes-cni/opt/cni/bin "$cache"/addons/lib/cni/{bridge,host-local,loopback,portmap}
-    package kubeadm "$release-1.1" cri-tools "$out"
+    package kubeadm "$release-1.1" '' "$out"
     package kubectl "$release-1.1" '' "$out"
     package kubelet "$release-1.1" 'iptables, kubernetes-cni, mount, util-linux' "$out" "[ -n \"\$2\" ] || systemctl enable kubelet"
     package cri-tools "${release%.*}.0-1.1" '' "$out"
