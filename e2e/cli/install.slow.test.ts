@@ -40,7 +40,16 @@ it('works where it is installed from its archive, outside of its checkout', asyn
   expect(installed).toMatchObject({ status: 0 });
   const packages = readdirSync(path.join(project, 'node_modules'));
   expect(packages).toContain('jsdom');
-  for (const name of ['mermaid', 'react', 'vite']) expect(packages).not.toContain(name);
+  for (const name of ['mermaid', 'react', 'vite', 'dejavu-fonts-ttf', '@expo-google-fonts'])
+    expect(packages).not.toContain(name);
+  const files = readdirSync(path.join(project, 'node_modules/quorate'), {
+    recursive: true,
+    withFileTypes: true,
+  }).filter((entry) => entry.isFile());
+  expect(files.length).toBeLessThan(800);
+  expect(files.map(({ name }) => name)).toEqual(
+    expect.arrayContaining(['Arimo-LICENSE.txt', 'DejaVu-LICENSE.txt']),
+  );
 
   const program = path.join(project, 'node_modules/.bin/quorate');
   const quorate = (...args: string[]) => run(program, args, project);
@@ -49,11 +58,13 @@ it('works where it is installed from its archive, outside of its checkout', asyn
   expect(quorate('check', 'a.json')).toMatchObject({ status: 0 });
   expect(quorate('export', 'a.json', '-o', 'bundle')).toMatchObject({ status: 0 });
   expect(existsSync(path.join(project, 'bundle/RUNBOOK.md'))).toBe(true);
-  // These load the packages that are installed beside it.
+  // These load its fonts, and the packages that are installed beside it.
   for (const file of ['a.png', 'a.pdf']) {
     const written = { status: 0, err: `Wrote ${file}\n` };
     expect(quorate('render', 'a.json', '-o', file)).toMatchObject(written);
   }
+  // Mermaid's views use another font than the canvas.
+  expect(quorate('render', 'a.json', '--view', 'etcd', '-o', 'b.png')).toMatchObject({ status: 0 });
   expect(quorate('import', 'a.png', '-o', 'b.json')).toMatchObject({ status: 0 });
 
   // The variable keeps it from opening a browser.
