@@ -7,7 +7,7 @@ import { applyCommand } from '../../design/commands/apply.ts';
 import type { Command } from '../../design/commands/command.ts';
 import { drawView } from '../../picture/mermaid/registry.ts';
 import { viewIds, type ShapeMeaning, type ViewId } from '../../picture/mermaid/view.ts';
-import { printMermaidFlowchart, type MermaidStatement } from '../../format/mermaid-text.ts';
+import { printMermaidFlowchart, type MermaidStatement } from '../../format/print-mermaid.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Flowchart } from '../flowchart.ts';
 import { verbatim } from '../../design/model/message.ts';

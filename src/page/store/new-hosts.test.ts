@@ -7,7 +7,7 @@ import { indexTopology, type TopologyIndex } from '../../design/graph/topology-i
 import { isExample } from '../../design/model/checks/example-values.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { planPaletteDrop } from './plan-addition.ts';
+import { planPaletteDrop } from './plan-palette-drop.ts';
 
 /** A design from rows of `name address zone`. The first three are masters, the others workers. */
 function designOf(...rows: string[]): TopologyIndex {

@@ -4,7 +4,7 @@ import { applyCommand } from '../../design/commands/apply.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { addedElementId, commandForPaletteItem } from './place-item.ts';
-import { firstValidAddition } from './plan-addition.ts';
+import { firstValidAddition } from './plan-palette-drop.ts';
 import { suggestLocations } from './suggest-locations.ts';
 
 const index = indexTopology(

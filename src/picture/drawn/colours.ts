@@ -1,4 +1,4 @@
-import type { VerdictColour } from '../../verdict/analysis/colour.ts';
+import type { VerdictColour } from '../../verdict/analysis/colour-of-states.ts';
 
 /** Text, fill and edge of one kind of card. */
 export interface CardColours {

@@ -1,6 +1,6 @@
 import type { PlayedScene } from '../../verdict/analysis/scenario/played-scene.ts';
 import type { Language } from '../../design/model/message.ts';
-import type { VerdictColour } from '../../verdict/analysis/colour.ts';
+import type { VerdictColour } from '../../verdict/analysis/colour-of-states.ts';
 
 /** What a picture shows. */
 export interface ContentOptions {

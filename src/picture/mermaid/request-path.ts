@@ -1,6 +1,6 @@
 import { type TopologyIndex, hostOf } from '../../design/graph/topology-index.ts';
 import type { Component, ComponentKind, LoadBalancer } from '../../design/model/topology.ts';
-import type { MermaidStatement, MermaidVertex } from '../../format/mermaid-text.ts';
+import type { MermaidStatement, MermaidVertex } from '../../format/print-mermaid.ts';
 import { layerNames } from '../words.ts';
 import type { DiagramWriter, Fan } from './drawing.ts';
 import { componentVertex, isDrawnAsItsHost } from './hosts.ts';

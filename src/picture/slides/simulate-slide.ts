@@ -13,7 +13,7 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 import { asSentences } from '../../verdict/statement/statement.ts';
 import type { Slide } from './slides.ts';
 import { summariseFailure, type SaidFailure } from '../../verdict/statement/say-failure.ts';
-import type { VerdictColour } from '../../verdict/analysis/colour.ts';
+import type { VerdictColour } from '../../verdict/analysis/colour-of-states.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 
 /** A slide with its simulation results and texts. */

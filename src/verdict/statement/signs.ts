@@ -3,7 +3,7 @@ import { allGuessedFacts } from './place-facts.ts';
 import { toleranceKinds } from '../analysis/verdict.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { Sign, SaidSurvival } from './statement.ts';
-import { colourOfStates } from '../analysis/colour.ts';
+import { colourOfStates } from '../analysis/colour-of-states.ts';
 import { onlyServingDevice, singlePointsOfFailure } from './fatal-losses.ts';
 
 /**

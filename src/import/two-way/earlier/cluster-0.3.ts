@@ -1,4 +1,4 @@
-import type { MermaidStatement } from '../../../format/mermaid-text.ts';
+import type { MermaidStatement } from '../../../format/print-mermaid.ts';
 import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
 import {
   etcdAccessOf,

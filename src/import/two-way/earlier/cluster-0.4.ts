@@ -2,7 +2,7 @@ import type {
   MermaidStatement,
   MermaidSubgraph,
   MermaidVertex,
-} from '../../../format/mermaid-text.ts';
+} from '../../../format/print-mermaid.ts';
 import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
 import {
   etcdAccessOf,

@@ -1,4 +1,4 @@
-import type { MermaidEdge, MermaidVertex } from '../../../format/mermaid-text.ts';
+import type { MermaidEdge, MermaidVertex } from '../../../format/print-mermaid.ts';
 import {
   etcdAccessOf,
   hostOf,

@@ -1,5 +1,5 @@
 import { isDevice } from '../../../design/model/load-balancing/devices.ts';
-import type { MermaidSubgraph, MermaidVertex } from '../../../format/mermaid-text.ts';
+import type { MermaidSubgraph, MermaidVertex } from '../../../format/print-mermaid.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { FailureDomain, Host } from '../../../design/model/topology.ts';
 import {

@@ -8,7 +8,7 @@ import type {
   MermaidStatement,
   MermaidSubgraph,
   MermaidVertex,
-} from '../../../format/mermaid-text.ts';
+} from '../../../format/print-mermaid.ts';
 import { plainText } from '../../../format/text.ts';
 import { mermaidBox } from '../../../picture/mermaid/drawing.ts';
 import { deepestNesting, nameStartsWithKind } from '../../../picture/mermaid/locations.ts';

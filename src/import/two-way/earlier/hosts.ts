@@ -7,7 +7,7 @@ import type {
   FailureDomain,
   Host,
 } from '../../../design/model/topology.ts';
-import type { MermaidVertex } from '../../../format/mermaid-text.ts';
+import type { MermaidVertex } from '../../../format/print-mermaid.ts';
 import {
   isNamedLikeHost,
   meaningOfElements,

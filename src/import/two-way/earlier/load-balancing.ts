@@ -1,5 +1,5 @@
 import { isDevice } from '../../../design/model/load-balancing/devices.ts';
-import type { MermaidEdge } from '../../../format/mermaid-text.ts';
+import type { MermaidEdge } from '../../../format/print-mermaid.ts';
 import {
   backendsOf,
   hostOf,

@@ -6,7 +6,7 @@ import {
   printMermaidFlowchart,
   type MermaidFlowchart,
   type MermaidStatement,
-} from '../../../format/mermaid-text.ts';
+} from '../../../format/print-mermaid.ts';
 import {
   domainChain,
   nodeAddress,

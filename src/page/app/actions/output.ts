@@ -121,7 +121,7 @@ async function downloadReview({ document, session }: Workspace, language: Langua
 
 async function copyMermaid(workspace: Workspace): Promise<void> {
   const { notify, set } = workspace.session.getState();
-  const text = import('../../platform/mermaid-text.ts').then(({ mermaidToCopy }) =>
+  const text = import('../../platform/mermaid-panel-state.ts').then(({ mermaidToCopy }) =>
     mermaidToCopy(workspace),
   );
   try {

@@ -2,7 +2,7 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { DropPlace } from '../../store/place-item.ts';
-import { planPaletteDrop, applyAddition } from '../../store/plan-addition.ts';
+import { planPaletteDrop, applyAddition } from '../../store/plan-palette-drop.ts';
 import type { PaletteItem } from '../../store/session-store.ts';
 
 /** A palette entry, and which of the design's hosts and locations it is dropped on. */

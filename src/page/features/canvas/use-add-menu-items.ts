@@ -2,7 +2,7 @@ import { StickyNote } from 'lucide-react';
 import { addPaletteItem, planAddition } from '../../platform/react/addition.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { paletteKind, type DropPlace } from '../../store/place-item.ts';
-import { applyAddition } from '../../store/plan-addition.ts';
+import { applyAddition } from '../../store/plan-palette-drop.ts';
 import type { PaletteChoice } from '../../store/session-store.ts';
 import { texts } from './texts.ts';
 import { kindIcons, kindTitle } from '../../platform/react/kind-icon.tsx';

@@ -8,7 +8,7 @@ import type { Message } from '../../../design/model/message.ts';
 import { addPaletteItem, planAddition } from '../../platform/react/addition.ts';
 import { topologyIndex, useWorkspace, type Workspace } from '../../platform/react/workspace.tsx';
 import { addedElementId } from '../../store/place-item.ts';
-import { applyAddition } from '../../store/plan-addition.ts';
+import { applyAddition } from '../../store/plan-palette-drop.ts';
 import type { PaletteChoice } from '../../store/session-store.ts';
 import { clearDrag, type CanvasUiStore } from './canvas-ui.ts';
 import { draggedCardOf, type HeldCard } from './interaction/dragged-card-of.ts';

@@ -12,7 +12,7 @@ import { topology } from '../../../testing/topology-builder.ts';
 import { familiesWithFixes } from '../../../verdict/advice/diagnostic-fixes.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { paletteItems } from '../../store/place-item.ts';
-import { planPaletteDrop } from '../../store/plan-addition.ts';
+import { planPaletteDrop } from '../../store/plan-palette-drop.ts';
 import { isExample } from '../../../design/model/checks/example-values.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { printMermaidFlowchart } from '../../../format/mermaid-text.ts';
+import { printMermaidFlowchart } from '../../../format/print-mermaid.ts';
 import { countBoxes } from './diagram-text.ts';
 
 describe('countBoxes', () => {

@@ -9,7 +9,11 @@ import { message, type Localized, type Message } from '../../../design/model/mes
 import type { Topology } from '../../../design/model/topology.ts';
 import { directionOf, reconcileTextEdits } from '../../../import/two-way/reconcile.ts';
 import { parseFlowchart } from '../../platform/mermaid-parser.ts';
-import { mermaidWork, trimmedDiagramText, type MermaidDraft } from '../../platform/mermaid-text.ts';
+import {
+  mermaidWork,
+  trimmedDiagramText,
+  type MermaidDraft,
+} from '../../platform/mermaid-panel-state.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useDocument, useWorkspace } from '../../platform/react/workspace.tsx';
 import { flowchartDirectionOf } from './diagram-text.ts';

@@ -5,7 +5,7 @@ import {
   planPaletteDrop,
   firstValidAddition,
   type PlannedAddition,
-} from '../../store/plan-addition.ts';
+} from '../../store/plan-palette-drop.ts';
 import type { PaletteItem } from '../../store/session-store.ts';
 import { suggestLocations } from '../../store/suggest-locations.ts';
 import { autoPlacedPredicate, storeAutoPlacements } from '../chosen-places.ts';

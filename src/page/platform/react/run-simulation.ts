@@ -12,7 +12,7 @@ import type { Message } from '../../../design/model/message.ts';
 import type { ScenarioStep } from '../../../design/model/topology.ts';
 import type { Simulation } from '../../store/simulation.ts';
 import { colouredFailureScene, judgeFailure } from '../../../verdict/statement/say-failure.ts';
-import type { VerdictColour } from '../../../verdict/analysis/colour.ts';
+import type { VerdictColour } from '../../../verdict/analysis/colour-of-states.ts';
 
 /** Effects of the simulated failures on the current design. */
 export interface SimulationResult {

@@ -1,4 +1,4 @@
-import type { VerdictColour } from '../../../verdict/analysis/colour.ts';
+import type { VerdictColour } from '../../../verdict/analysis/colour-of-states.ts';
 
 /** The icon for the colour of a verdict. A sketch has no colour. */
 export function severityOfColour(colour: VerdictColour | undefined) {

@@ -1,5 +1,5 @@
 import type { Duration } from './scenario-report.ts';
-import type { VerdictColour } from '../colour.ts';
+import type { VerdictColour } from '../colour-of-states.ts';
 
 /**
  * State of an element during a simulation. `failed`: failed itself. `dead`: down because its host

@@ -3,7 +3,7 @@ import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import { domainAtPoint } from '../../../../design/layout/hit.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import { topology, type TopologyBuilder } from '../../../../testing/topology-builder.ts';
-import { planPaletteDrop, applyAddition } from '../../../store/plan-addition.ts';
+import { planPaletteDrop, applyAddition } from '../../../store/plan-palette-drop.ts';
 import type { PaletteItem } from '../../../store/session-store.ts';
 import { layoutWithPlaceholders, previewDropLayout } from './drop-layout.ts';
 

@@ -7,7 +7,7 @@ import {
   printMermaidFlowchart,
   type MermaidFlowchart,
   type MermaidStatement,
-} from './mermaid-text.ts';
+} from './print-mermaid.ts';
 import { UnprintableError } from './text.ts';
 
 interface ParsedVertex {

@@ -9,7 +9,7 @@ import {
   printMermaidFlowchart,
   type MermaidFlowchart,
   type MermaidStatement,
-} from './mermaid-text.ts';
+} from './print-mermaid.ts';
 import { plainText } from './text.ts';
 
 const NAMED: Record<string, string> = { quot: '"', lt: '<', gt: '>', amp: '&' };

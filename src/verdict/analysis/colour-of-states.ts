@@ -1,8 +1,8 @@
 import type { ClusterState } from './verdict.ts';
 
 /**
- * The colour of a verdict. `green`: every request is answered. `amber`: some requests fail, or the
- * result depends on an open question. `red`: the API stops.
+ * The three colours. `green`: every request is answered. `amber`: some requests fail, or the result
+ * depends on an open question. `red`: the API stops. `judge` decides which one a verdict has.
  */
 export type VerdictColour = 'green' | 'amber' | 'red';
 

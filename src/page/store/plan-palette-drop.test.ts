@@ -3,7 +3,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { devicesIn } from '../../design/model/load-balancing/devices.ts';
 import { renderMessage, type Message } from '../../design/model/message.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
-import { applyAddition, firstValidAddition, planPaletteDrop } from './plan-addition.ts';
+import { applyAddition, firstValidAddition, planPaletteDrop } from './plan-palette-drop.ts';
 import type { DropPlace } from './place-item.ts';
 import type { PaletteItem } from './session-store.ts';
 
