@@ -1,11 +1,7 @@
 import { promqlString, escapeRe2, escapeGoTemplate } from '../../format/prometheus.ts';
 import { printYaml, YamlMapping, type YamlValue } from '../../format/yaml.ts';
-import {
-  failureTolerance,
-  allHostsInDomain,
-  quorumSize,
-  votersOf,
-} from '../../design/graph/topology-index.ts';
+import { failureTolerance, quorumSize } from '../../design/graph/quorum.ts';
+import { allHostsInDomain, votersOf } from '../../design/graph/topology-index.ts';
 import { canonicalIp } from '../../design/model/network/ip.ts';
 import { inLanguage, message, type Localized } from '../../design/model/message.ts';
 import type { EtcdCluster, FailureDomain, VipEndpoint } from '../../design/model/topology.ts';

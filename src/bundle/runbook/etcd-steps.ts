@@ -1,4 +1,5 @@
-import { quorumSize, votersOf } from '../../design/graph/topology-index.ts';
+import { quorumSize } from '../../design/graph/quorum.ts';
+import { votersOf } from '../../design/graph/topology-index.ts';
 import {
   shellVariableHost,
   onSurvivingHosts,

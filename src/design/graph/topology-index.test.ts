@@ -4,11 +4,9 @@ import {
   domainChain,
   domainOfKind,
   etcdAccessOf,
-  failureTolerance,
   allHostsInDomain,
   indexTopology,
   loadBalancerGroups,
-  quorumSize,
   vipMembers,
 } from './topology-index.ts';
 
@@ -24,15 +22,6 @@ const componentOn = (id: string, kind: 'control-plane' | 'etcd' | 'load-balancer
   name: id,
 });
 const ids = (elements: readonly { id: string }[]) => elements.map((element) => element.id);
-
-describe('quorum', () => {
-  it('matches the table in the etcd FAQ', () => {
-    const sizes = [1, 2, 3, 4, 5, 6, 7];
-    expect(sizes.map(quorumSize)).toEqual([1, 2, 2, 3, 3, 4, 4]);
-    expect(sizes.map(failureTolerance)).toEqual([0, 0, 1, 1, 2, 2, 3]);
-    expect(failureTolerance(0)).toBe(0);
-  });
-});
 
 describe('failure domains', () => {
   const nested = index({

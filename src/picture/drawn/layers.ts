@@ -2,12 +2,8 @@ import { usableDevices } from '../../design/graph/device-cards.ts';
 import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
 import { impliedProxyOf } from '../../design/graph/installer-proxy.ts';
 import { lacksMastersOrEtcd } from '../../design/graph/sketch.ts';
-import {
-  quorumSize,
-  votersOf,
-  backendsOf,
-  type TopologyIndex,
-} from '../../design/graph/topology-index.ts';
+import { quorumSize } from '../../design/graph/quorum.ts';
+import { votersOf, backendsOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { RowLabel } from '../../design/layout/layer-rows.ts';
 import type { LayerKey } from '../../design/layout/layers.ts';
 import { isDevice } from '../../design/model/load-balancing/devices.ts';

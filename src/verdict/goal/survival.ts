@@ -1,4 +1,4 @@
-import { quorumSize } from '../../design/graph/topology-index.ts';
+import { quorumSize } from '../../design/graph/quorum.ts';
 import type { Survival } from '../../design/model/checks/survival-goal.ts';
 import { hasBalancerHosts, sum, type GoalLayout } from './layout.ts';
 

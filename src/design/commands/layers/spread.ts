@@ -1,4 +1,5 @@
-import { domainOfKind, failureTolerance, hostOf, votersOf } from '../../graph/topology-index.ts';
+import { failureTolerance } from '../../graph/quorum.ts';
+import { domainOfKind, hostOf, votersOf } from '../../graph/topology-index.ts';
 import type { Component, EtcdCluster, FailureDomainKind } from '../../model/topology.ts';
 import { domainsOfKind } from '../../graph/domains.ts';
 import type { DesignDraft } from '../draft.ts';

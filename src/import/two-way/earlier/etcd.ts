@@ -1,8 +1,8 @@
 import type { MermaidEdge, MermaidVertex } from '../../../format/print-mermaid.ts';
+import { quorumSize } from '../../../design/graph/quorum.ts';
 import {
   etcdAccessOf,
   hostOf,
-  quorumSize,
   storesInLinks,
   votersOf,
   type TopologyIndex,

@@ -1,10 +1,7 @@
 import type { ReactNode } from 'react';
 import type { TermId } from '../../../help/glossary/term.ts';
-import {
-  failureTolerance,
-  indexTopology,
-  quorumSize,
-} from '../../../design/graph/topology-index.ts';
+import { failureTolerance, quorumSize } from '../../../design/graph/quorum.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { templateById } from '../../../design/model/templates/registry.ts';
 import { DesignPicture } from '../../platform/react/design-picture.tsx';
 import { kindOf } from '../../platform/react/kind-icon.tsx';

@@ -1,8 +1,8 @@
 import { proxyBehindDirect } from '../../../design/graph/endpoint-target.ts';
 import { effectiveNodeProxy } from '../../../design/graph/node-proxy.ts';
+import { quorumSize } from '../../../design/graph/quorum.ts';
 import {
   controlPlaneBackendsOf,
-  quorumSize,
   storesInLinks,
   votersOf,
   type EtcdAccess,

@@ -1,5 +1,6 @@
 import { shrinkLayer } from '../../../../design/commands/layers/shrink.ts';
-import { failureTolerance, quorumSize, votersOf } from '../../../../design/graph/topology-index.ts';
+import { failureTolerance, quorumSize } from '../../../../design/graph/quorum.ts';
+import { votersOf } from '../../../../design/graph/topology-index.ts';
 import { addVoter } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';

@@ -1,4 +1,5 @@
-import { failureTolerance, votersOf } from '../../../../design/graph/topology-index.ts';
+import { failureTolerance } from '../../../../design/graph/quorum.ts';
+import { votersOf } from '../../../../design/graph/topology-index.ts';
 import { groupBy } from '../../../../design/model/utils/group-by.ts';
 import { addEmptyHost } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';

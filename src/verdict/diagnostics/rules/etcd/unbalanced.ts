@@ -1,4 +1,5 @@
-import { failureTolerance, votersOf } from '../../../../design/graph/topology-index.ts';
+import { failureTolerance } from '../../../../design/graph/quorum.ts';
+import { votersOf } from '../../../../design/graph/topology-index.ts';
 import { groupByDomain } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';

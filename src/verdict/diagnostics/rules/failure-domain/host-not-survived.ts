@@ -1,8 +1,5 @@
-import {
-  failureTolerance,
-  type TopologyIndex,
-  votersOf,
-} from '../../../../design/graph/topology-index.ts';
+import { failureTolerance } from '../../../../design/graph/quorum.ts';
+import { type TopologyIndex, votersOf } from '../../../../design/graph/topology-index.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { fatalFailures, type ApiLoss, type LossCause } from '../../support/survival.ts';
