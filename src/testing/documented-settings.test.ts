@@ -7,9 +7,9 @@ import { bankDesign } from './bank-design.ts';
 it.each([
   ['.md', 'en'],
   ['.zh-CN.md', 'zh'],
-] as const)('the pages *%s list every setting', (ending, language) => {
-  const pages = ['designs', 'bundle'].map((name) => readFileSync(`docs/${name}${ending}`, 'utf8'));
-  const rows = pages.join('').match(/(?<=^\| )[^|]+(?= \|)/gm) ?? [];
+] as const)('docs/reference/settings%s lists every setting', (ending, language) => {
+  const page = readFileSync(`docs/reference/settings${ending}`, 'utf8');
+  const rows = page.match(/(?<=^\| )[^|]+(?= \|)/gm) ?? [];
   const listed = rows.flatMap((row) => row.split(/, |、/));
   const labels = settingsIn(bankDesign()).map(({ property }) =>
     translateLabel(property.label, language),
