@@ -49,7 +49,7 @@ describe('tested versions in the README', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
     expect(
       howTestedText(design.cluster({ kubernetesVersion: '1.35.2', podNetwork: 'cilium' })),
-    ).toContain('never run with these parts of this design: Kubernetes 1.35.2, Cilium.');
+    ).toContain('never run with these parts of this design: Kubernetes 1.35, Cilium.');
   });
 
   it('are in the README, except for an empty design', () => {

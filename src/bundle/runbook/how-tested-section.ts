@@ -52,11 +52,12 @@ export function howTestedSection(index: TopologyIndex, site: Site): BlockPart {
   ];
 }
 
-/** The Kubernetes version and the traits of a design, each with the lab's clusters that had it. */
+/** The minor version of Kubernetes and the traits of a design, each with the lab's clusters that had it. */
 function partsWithLabRuns(index: TopologyIndex, site: Site) {
-  const own = kubernetesRelease(index.topology.cluster).tag.slice(1);
+  const { minor } = kubernetesRelease(index.topology.cluster);
+  const runs = playedClusters.filter(({ release }) => release.startsWith(`1.${minor}.`));
   return [
-    { name: `Kubernetes ${own}`, runs: playedClusters.filter(({ release }) => release === own) },
+    { name: `Kubernetes 1.${minor}`, runs },
     ...installationTraits(index, site).map((trait) => ({
       name: traitNames[trait],
       runs: playedClusters.filter(({ traits }) => traits.includes(trait)),
