@@ -20,6 +20,12 @@ export function readmeSteps(readme: string): TypedStep[] {
     });
 }
 
+/** The packages in the README's row for the nodes, as apt takes them, such as `kubelet=1.37.3-*`. */
+export function readmeNodePackages(readme: string): string[] {
+  const [, cell = ''] = /^\| Masters and workers \| (.*) \|$/m.exec(readme) ?? [];
+  return cell.split(', ').map((each) => /`(.*)`/.exec(each)?.[1] ?? each.replace(/ (.*)/, '=$1-*'));
+}
+
 export const isCopyStep = ({ title }: TypedStep): boolean => title.includes('Copy the files.');
 
 /** The README's task for Ansible, in a playbook for all hosts. */

@@ -2,7 +2,7 @@ import type { SiteHost } from '../../design/site/site.ts';
 import { printYaml, YamlMapping, type YamlValue } from '../../format/yaml.ts';
 import type { Exporter } from '../exporter.ts';
 import { ansibleSshVariables } from '../inventories/kubespray.ts';
-import { domainOfKind, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { Host } from '../../design/model/topology.ts';
 import { labelOfLocation } from '../../design/site/location-labels.ts';
 import { plainText } from '../../format/text.ts';
@@ -13,16 +13,18 @@ const hostMapping = (hosts: readonly SiteHost[], variablesOf: (at: SiteHost) => 
 const ansibleGroup = (hosts: readonly SiteHost[]): YamlValue | undefined =>
   hosts.length === 0 ? undefined : { hosts: hostMapping(hosts, () => ({})) };
 
-/** The label of a host's location, or else its name. Ansible would run braces as a template. */
-function locationName(index: TopologyIndex, host: Host, kind: 'zone' | 'region') {
-  const location = domainOfKind(index, host, kind);
-  return (
-    location &&
-    (labelOfLocation(index, location.id) ?? plainText(location.name).replaceAll(/[{}]/g, ''))
-  );
+/**
+ * One variable for each location above `host`, from the inside out, such as `rack: r1, zone: fra`.
+ * Its value is the node label, or else the name without braces, which Ansible would run as a template.
+ */
+function locationVariables(index: TopologyIndex, host: Host): Record<string, string> {
+  const variables: Record<string, string> = {};
+  for (const { id, kind, name } of domainChain(index, host.failureDomain))
+    variables[kind] ??= labelOfLocation(index, id) ?? plainText(name).replaceAll(/[{}]/g, '');
+  return variables;
 }
 
-/** `inventory.yaml`: every host with its address, zone and region, and one group for each role. */
+/** `inventory.yaml`: every host with its address and locations, and one group for each role. */
 export const ansibleInventoryExporter: Exporter = {
   id: 'ansible-inventory',
   title: { en: 'Inventory' },
@@ -30,8 +32,7 @@ export const ansibleInventoryExporter: Exporter = {
     const all = {
       hosts: hostMapping(site.hosts, ({ address, host }) => ({
         ansible_host: address,
-        zone: locationName(index, host, 'zone'),
-        region: locationName(index, host, 'region'),
+        ...locationVariables(index, host),
       })),
       vars: { ...ansibleSshVariables(site.access), ansible_user: site.access.user },
       children: {

@@ -14,8 +14,7 @@ import { hostsWithFiles } from './copy-steps.ts';
 import { externalMembersWithFiles } from './external-etcd-steps.ts';
 
 const texts = localizedTexts({
-  folders:
-    '`hosts/NAME/etc/` is the `/etc/` of that host, and so on for each subfolder. Copy the subfolders with any tool, as root with mode 0644, as often as you like.',
+  folders: '`hosts/NAME/etc/` is the `/etc/` of that host, and so on for each subfolder.',
   noSecret: 'They hold no secret.',
   hasSecret: 'The design seems to contain a secret, so do not pass these files on.',
   final: 'No step edits them.',

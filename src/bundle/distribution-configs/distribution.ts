@@ -7,9 +7,9 @@ import type { ClusterNodes } from './nodes.ts';
 /** One step of a README: its instruction, followed by its shell commands. */
 export type ReadmeStep = readonly [text: Inline, ...commands: string[]];
 
-export function numberedReadmeSteps(steps: readonly ReadmeStep[]): BlockPart {
+export function numberedReadmeSteps(steps: readonly ReadmeStep[], first = 1): BlockPart {
   return steps.map(([text, ...commands], at) =>
-    numberedGroup(at + 1, text, commands.length > 0 && shellBlock(commands)),
+    numberedGroup(first + at, text, commands.length > 0 && shellBlock(commands)),
   );
 }
 

@@ -15,7 +15,7 @@ export function hostCheckSteps(
   return [[joinWithSpaces(check, describeLoginFor(context)), `sh ${hostChecksPath}`]];
 }
 
-export function describeLoginFor({ site, index }: ExportContext): Inline {
+function describeLoginFor({ site, index }: ExportContext): Inline {
   const noSsh = { en: 'This concerns only the load balancers, because Talos has no ssh.' };
   const login = describeLogin(site.access);
   return index.topology.cluster.installer === 'talos' ? joinWithSpaces(login, noSsh) : login;

@@ -90,3 +90,8 @@ export const commandsWithOutput = (...lines: readonly string[]): StepCommands =>
   ...stepCommands(...lines),
   terminal: 'shows',
 });
+
+/** The texts of `items`, without their commands. */
+export function textsOfItems(items: readonly StepItem[]): Message[] {
+  return items.flatMap((item) => ('text' in item ? item.text : []));
+}

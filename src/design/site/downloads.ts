@@ -132,7 +132,8 @@ export function downloadRolesOf(index: TopologyIndex, at: SiteHost): Downloader[
   ];
 }
 
-function packageDownloads(cluster: Cluster): Download[] {
+/** The packages that the masters and workers of kubeadm need. */
+export function packageDownloads(cluster: Cluster): [kubernetes: Download, containerd: Download] {
   const { tag, minor } = kubernetesRelease(cluster);
   const version = tag.slice(1);
   const folder = minorPackagesUrl(configuredMirrorUrl(cluster, 'packageSource'), `1.${minor}`);
