@@ -72,6 +72,9 @@ const WALKS = [
     await page.getByText(label('Ready to install')).waitFor();
     await page.getByText('maxconn').first().waitFor();
     await picture('files');
+    await press(page, 'show-mermaid');
+    await page.getByTestId('diagram').getByRole('img').first().waitFor();
+    await picture('mermaid');
     await press(page, 'toggle-simulation');
     await click(page, /^fra$/);
     await page.getByText(label('The API keeps working')).first().waitFor();
@@ -125,7 +128,7 @@ async function savePicture(page, file) {
   writeFileSync(path.join(ROOT, 'docs/images', file), data, 'base64');
 }
 
-/** Draws the README's picture and Mermaid diagram, for the design that the manual's commands make. */
+/** Draws the README's picture and the Mermaid block of `diagrams.md`, for the tutorial's design. */
 function drawFirstCluster() {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorate-'));
   writeFileSync(path.join(folder, 'hosts.csv'), HOSTS);
@@ -148,7 +151,7 @@ function drawFirstCluster() {
       '-o',
       `docs/images/prod${ending}.svg`,
     );
-    const page = `README${ending}.md`;
+    const page = `docs/diagrams${ending}.md`;
     writeFileSync(
       path.join(ROOT, page),
       read(page).replace(/(?<=```mermaid\n)[^`]+/, () => `${quorate(...render)}\n`),

@@ -63,9 +63,15 @@ beforeAll(() => {
   said = typed(walk.filter((block) => block.startsWith('quorate ')));
 });
 
-it('the README shows the diagram and the files of the first cluster', () => {
-  const drawn = typed(['quorate render prod.topology.yaml --no-design']);
-  expect(blocksOf('../README', 'mermaid')).toEqual([drawn.slice(drawn.indexOf('flowchart'))]);
+it('the README shows what check prints after a master has moved', async () => {
+  typed(['quorate edit prod.topology.yaml --put "cp-3 in fra" -o readme.topology.yaml']);
+  const { status, out } = await quorate(['check', 'readme.topology.yaml']);
+  expect(status).toBe(1);
+  expect(blocksOf('../README', 'text')).toHaveLength(1);
+  expect(notPrinted('../README', out)).toEqual([]);
+});
+
+it('the README shows the picture and the files of the first cluster', () => {
   typed(['quorate render prod.topology.yaml --no-design --view canvas --theme both -o readme.svg']);
   expect(read('readme.svg')).toBe(
     readFileSync(new URL('../../docs/images/prod.svg', import.meta.url), 'utf8'),
