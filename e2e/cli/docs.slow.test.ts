@@ -14,7 +14,7 @@ import { commandLine } from './command-line.ts';
 // Chinese pages have the same blocks.
 
 const root = path.resolve(import.meta.dirname, '../..');
-const { folder, quorate } = commandLine();
+const { folder, quorate, json } = commandLine();
 
 function blocksOf(page: string, language: string): string[] {
   return marked
@@ -87,18 +87,45 @@ it('“From a sketch to a running cluster” ends with config files that are no 
   expect(read('prod/README.md')).toContain('>private/kubeconfig');
 });
 
-it('“The bundle” installs five nodes', () => {
-  const [exported = '', ...others] = blocksOf('bundle', 'sh');
-  expect(typed([exported])).not.toContain('draft');
-  const design = JSON.parse(read('prod-installer/topology.json')) as Topology;
-  const hosts = simulatedHosts(design, path.join(folder, 'prod-installer'));
+it('“What ‘survives’ means” accepts a loss, and answers a question', async () => {
+  followed('model');
+  const colourOf = async (name: string) =>
+    (await json(['check', `${name}.topology.yaml`]))['colour'];
+  expect([await colourOf('two-sites'), await colourOf('virtual')]).toEqual([null, 'green']);
+  expect(await quorate(['check', 'two-sites.topology.yaml'])).toMatchObject({ status: 0 });
+});
+
+it('“Designer” repairs a pasted list', () => {
+  save('shop.csv', blocksOf('designer', 'csv'));
+  expect(followed('designer')).toContain('“next”: Move cp-2 to esx-3. Then:');
+});
+
+it('“The bundle” installs five nodes, and adds a sixth', () => {
+  const [configs = '', exported = '', install = '', grown = '', again = '', ...others] = blocksOf(
+    'bundle',
+    'sh',
+  );
+  expect(others).toEqual([]);
+  const output = typed([configs, exported]);
+  expect(output).not.toContain('draft');
+  const bundle = path.join(folder, 'prod-installer');
+  const design = () => JSON.parse(read('prod-installer/topology.json')) as Topology;
+  const hosts = simulatedHosts(design(), bundle);
   onTestFinished(hosts.remove);
-  const [installed, listed, ...more] = others
-    .flatMap((block) => block.trimEnd().split('\n'))
-    .map((line) => hosts.run(line.replace('prod-installer/', 'bundle/')));
-  expect(installed).toEqual({ ...installed, status: 0 });
-  const ready = ['cp-1', 'cp-2', 'cp-3', 'wk-1', 'wk-2'].map((name) => `${name} Ready\n`);
-  expect([listed, ...more]).toEqual([{ status: 0, said: ready.join('') }]);
+  const runOnHosts = (block: string): string => {
+    const result = hosts.run(`set -e\n${block.replaceAll('prod-installer/', 'bundle/')}`);
+    expect(result).toEqual({ ...result, status: 0 });
+    return result.said;
+  };
+  const ready = ['cp-1', 'cp-2', 'cp-3', 'wk-1', 'wk-2'].map((name) => `${name} Ready\n`).join('');
+  const installed = runOnHosts(install);
+  expect(installed).toContain(ready);
+  expect(installed).not.toContain('wk-3');
+  expect(notPrinted('bundle', output + installed)).toEqual([]);
+
+  typed([grown]);
+  hosts.exportDesign(design(), bundle);
+  expect(runOnHosts(again)).toContain(`${ready}wk-3 Ready\n`);
 });
 
 it('“Designs” has a sound file, and commands that enter the same things', () => {
@@ -118,7 +145,7 @@ it('“Designs” has a sound file, and commands that enter the same things', ()
   expect(checks.waivers).toMatchObject([{ reason: 'Only test data' }]);
 });
 
-it('“Running clusters” imports all, finds no drift, and plans a change', () => {
+it('“Running clusters” imports all, finds drift, and plans a change', () => {
   expect(followed('running-clusters')).not.toContain('Incomplete');
   expect(read('change/PLAN.md')).toContain('Restart the control plane');
   expect(read('change/change.sh')).toContain('Restart the control plane');
@@ -132,10 +159,14 @@ it('“Command line” adds a worker, and writes reports', () => {
   expect(read('failures.csv')).toContain('cp-1');
 });
 
-it('“Diagrams and sharing” keeps a picture in a page', () => {
+it('“Diagrams and sharing” shows the Mermaid text, and keeps a picture in a page', () => {
   mkdirSync(path.join(folder, 'docs'), { recursive: true });
   save('docs/architecture.md', blocksOf('diagrams', 'markdown'));
   followed('diagrams');
+  for (const [language, page] of Object.entries({ en: 'diagrams', zh: 'diagrams.zh-CN' })) {
+    const drawn = typed([`quorate render prod.topology.yaml --no-design --language ${language}`]);
+    expect(blocksOf(page, 'mermaid')).toEqual([drawn.slice(drawn.indexOf('flowchart'))]);
+  }
   const [, picture = ''] = /\]\((.+\.svg)\)/.exec(read('docs/architecture.md')) ?? [];
   expect(read(`docs/${picture}`)).toContain('cp-1');
 });

@@ -14,7 +14,7 @@ import {
  * overlapping ones (a host and its zone) can be repaired in any order. The public arrays have the
  * results of the last {@link run}, in the order of the structure.
  *
- * What counts as available: docs/model.md.
+ * What counts as available: docs/reference/verdict.md.
  */
 export class StructureFunction {
   readonly structure: Structure;
