@@ -111,3 +111,15 @@ test('a file that is broken for a while is no conflict', async ({ page }) => {
   await expect(dialog).toBeHidden();
   await expect(designer.canvas.shape('host', 'omega')).toBeVisible();
 });
+
+test('Save suggests a YAML file, which has one element a line', async ({ page }) => {
+  await page.addInitScript(pickFromOwnFolder);
+  const designer = new DesignerPage(page);
+  await designer.open();
+  await designer.dropFiles({ name: 'dropped.yaml', content: yaml });
+  await expect(designer.designName).toHaveText('prod');
+  await page.keyboard.press('Control+S');
+  await expect
+    .poll(() => readOwnFile(page, 'prod.topology.yaml'))
+    .toContain('\n  - {id: h1, name: alpha, ');
+});

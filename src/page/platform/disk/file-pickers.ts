@@ -78,8 +78,8 @@ export async function droppedFiles(transfer: DataTransfer | null): Promise<Files
 /** Lets the user choose a file to write to. Undefined if the user cancels. */
 export function pickFileToSave(suggestedName: string): Promise<FileSystemFileHandle | undefined> {
   const types = [
-    { description: 'JSON', accept: { 'application/json': ['.json'] } },
     { description: 'YAML', accept: { 'application/yaml': ['.yaml', '.yml'] } },
+    { description: 'JSON', accept: { 'application/json': ['.json'] } },
   ];
   return defaultIfCancelled(filePickers()?.showSaveFilePicker({ suggestedName, types }), undefined);
 }

@@ -1,0 +1,62 @@
+/** PyYAML, with which Ansible and many scripts read YAML, gets the same data from a design as from its JSON. */
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { templates } from '../../src/design/model/templates/registry.ts';
+import type { Topology } from '../../src/design/model/topology.ts';
+import { readDocument } from '../../src/design/persistence/read-document.ts';
+import { designFileText, rewriteDocument } from '../../src/design/persistence/rewrite-document.ts';
+import { writeDocument } from '../../src/design/persistence/write-document.ts';
+import { arbitraryTopology } from '../../src/testing/arbitrary-topology.ts';
+import { topology } from '../../src/testing/topology-builder.ts';
+import { ansiblePython, describeWith, runProgram } from './tools.ts';
+
+const LOAD_ALL = `
+import json, sys, yaml
+json.dump([yaml.safe_load(text) for text in json.load(sys.stdin)], sys.stdout)
+`;
+
+const asNewFile = (design: Topology): string => designFileText('a.yaml', design);
+
+async function expectSameData(designs: readonly Topology[], write = asNewFile): Promise<void> {
+  const stdin = JSON.stringify(designs.map(write));
+  const { stdout, stderr } = await runProgram(ansiblePython(), ['-c', LOAD_ALL], { stdin });
+  expect(stderr).toBe('');
+  expect(JSON.parse(stdout)).toEqual(designs.map((design) => JSON.parse(writeDocument(design))));
+}
+
+const awkwardTexts = [
+  ...'::1 fd00:: fd00::1 why? ?a a?b a,b [a] {a} a: - -a #a a#b *a &a !a %a @a "a no 1:30 = << 机房'.split(
+    ' ',
+  ),
+  'a: b',
+  'a #b',
+  'two\nlines',
+];
+
+describeWith(['ansible-inventory'], 'PyYAML', () => {
+  it('reads the design of the tutorial, which has at most 85 lines', async () => {
+    const file = new URL('../lab/whole/tutorial.topology.yaml', import.meta.url);
+    const read = readDocument(readFileSync(file, 'utf8'), 'tutorial');
+    if (!read.ok) throw new Error(read.message.text.en);
+    expect(asNewFile(read.topology).trimEnd().split('\n').length).toBeLessThanOrEqual(85);
+    await expectSameData([read.topology]);
+  });
+
+  it('reads templates and generated designs', async () => {
+    const generated = fc.sample(arbitraryTopology(), { seed: 1, numRuns: 40 });
+    await expectSameData([...templates.map(({ build }) => build()), ...generated]);
+  });
+
+  it('reads awkward texts in a new file, a new element and a changed value', async () => {
+    const withFlags = (...values: string[]): Topology =>
+      topology()
+        .stacked(1)
+        .cluster({ apiServerOptions: values.map((value) => ({ name: 'own', value })) })
+        .build();
+    const designs = awkwardTexts.map((text) => withFlags(text));
+    await expectSameData(designs);
+    for (const before of [withFlags(), withFlags('plain')])
+      await expectSameData(designs, (after) => rewriteDocument(asNewFile(before), before, after));
+  });
+});
