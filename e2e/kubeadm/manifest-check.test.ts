@@ -13,7 +13,6 @@ import type { Topology } from '../../src/design/model/topology.ts';
 import { buildSite } from '../../src/design/site/site.ts';
 import { importedDesign } from '../../src/testing/host-files.ts';
 import { stackedDesign } from '../../src/testing/planned.ts';
-import { remoteCommands } from '../../src/testing/replay-checks.ts';
 import { configDesigns } from '../configs/designs.ts';
 import { runProgram } from '../configs/tools.ts';
 import { toolsFolder } from '../lab/programs.ts';
@@ -60,6 +59,8 @@ async function installedMaster(design: Topology, patch?: string) {
     'bin/kubectl',
     `#!/bin/sh\ncase $* in *configmap*) exec cat ${root}/configmap ;; esac\nexec ${tools}/kubectl "$@"\n`,
   );
+  // Stands in for the script `on`: runs its last argument on this one master.
+  write('on', '#!/bin/sh\nfor last; do :; done\nexec sh -c "$last"\n');
   fs.mkdirSync(`${root}/manifests`);
   for (const phase of ['control-plane all', 'etcd local']) {
     const words = `init phase ${phase} --dry-run --config ${root}/init.yaml`.split(' ');
@@ -77,25 +78,38 @@ async function installedMaster(design: Topology, patch?: string) {
       change(document);
       write(file, stringify(document));
     },
-    /** What the first failing check of the plan prints. Empty if all pass. */
+    /** What the dry runs of step 1 print. Empty if all pass. */
     async complaint(to: Topology, from = design): Promise<string> {
       const plan = { ...planChange(from, to), running: from, problems: [] };
       const files = planBundle(plan, { from: 'a', to: 'b' }, 'en');
       const script = files.find((file) => file.path === 'check-manifests.sh')?.content ?? '';
-      write('check.sh', script.replaceAll('/etc/kubernetes/manifests', `${root}/manifests`));
+      write(
+        'check-manifests.sh',
+        script.replaceAll('/etc/kubernetes/manifests', `${root}/manifests`),
+      );
       const calls = (plan.steps[0]?.check ?? [])
         .flatMap((item) => ('commands' in item ? item.commands : []))
-        .flatMap((line) => (line.includes('check-manifests') ? remoteCommands(line) : []))
-        .flatMap(({ name, command }) => (name === master!.name ? `eval ${command} <check.sh` : []));
+        .filter((line) => line.includes('check-manifests'));
       expect(calls).not.toEqual([]);
       const env = { PATH: `${root}/bin:${tools}:/usr/bin:/bin` };
-      const ran = await runProgram('sh', ['-c', calls.join(' && ')], { cwd: root, env });
+      const ran = await runProgram('sh', ['-c', calls.join('\n')], { cwd: root, env });
       expect(ran.status === 0).toBe(ran.stdout + ran.stderr === '');
       return ran.stdout + ran.stderr;
     },
   };
 }
 
+/** The lines of a complaint without its headings, each once. */
+const listedIn = (complaint: string): string[] => [
+  ...new Set(
+    complaint
+      .split('\n')
+      .filter((line) => line !== '' && !line.startsWith('From the '))
+      .map((line) => line.trim()),
+  ),
+];
+
+const programs = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 const apiServer = 'manifests/kube-apiserver.yaml';
 const limit = 'spec: {containers: [{name: kube-apiserver, resources: {limits: {memory: 4Gi}}}]}\n';
 
@@ -122,7 +136,7 @@ describe.skipIf(!fs.existsSync(path.join(tools, 'kubectl')))('the check of the m
     expect(await master.complaint(target)).toBe('');
     const unpatched = changed(design, ({ hosts }) => hosts.map((host) => delete host.kubeadm));
     expect(await master.complaint(upgraded(unpatched), unpatched)).toContain(
-      'resources of kube-apiserver: limits.memory',
+      'fields of kube-apiserver: containers.resources.limits.memory',
     );
   });
 
@@ -138,12 +152,16 @@ describe.skipIf(!fs.existsSync(path.join(tools, 'kubectl')))('the check of the m
       spec.volumes.push({ name: 'enc', hostPath: { path: folder } });
     });
     const lost = [
+      '  fields of kube-apiserver: containers.resources.limits.memory',
       '  flags of kube-apiserver: --encryption-provider-config',
-      '  resources of kube-apiserver: limits.memory',
       '  volumes of kube-apiserver: enc',
     ].join('\n');
     const intro = 'kubeadm would write manifests that lack or change these:';
-    expect(await master.complaint(upgraded(design))).toBe(`From the design, ${intro}\n${lost}\n`);
+    expect(await master.complaint(upgraded(design))).toBe(
+      ['design', 'ConfigMap kubeadm-config']
+        .map((source) => `From the ${source}, ${intro}\n${lost}\n`)
+        .join(''),
+    );
 
     const file = `master-1/etc/kubernetes/${apiServer}`;
     const { cluster } = (await importedDesign([{ file, text: master.read(apiServer) }]))!;
@@ -181,6 +199,98 @@ describe.skipIf(!fs.existsSync(path.join(tools, 'kubectl')))('the check of the m
     expect(said.map((text) => text.split('\n')[1]?.trim())).toEqual(
       stops.map((stop) => (stop ? named : undefined)),
     );
+  });
+
+  it('names edited fields without their values, and passes after the advice', async () => {
+    const design = stackedDesign(3);
+    const master = await installedMaster(design);
+    const ofPod = {
+      hostAliases: [{ ip: '192.0.2.7', hostnames: ['login.corp.example'] }],
+      dnsPolicy: 'ClusterFirstWithHostNet',
+      securityContext: { runAsUser: 1234 },
+      terminationGracePeriodSeconds: 77,
+    };
+    const livenessProbe = { failureThreshold: 99 };
+    master.edit(apiServer, ({ spec }) => {
+      Object.assign(spec, ofPod);
+      Object.assign(spec.containers[0].livenessProbe, livenessProbe);
+    });
+    const mirror = 'mirror.corp.example:5000/k8s';
+    for (const file of programs.map((name) => `manifests/${name}.yaml`))
+      master.write(file, master.read(file).replace('registry.k8s.io', mirror));
+    expect(listedIn(await master.complaint(upgraded(design)))).toEqual([
+      'fields of etcd: containers.image',
+      'fields of kube-apiserver: containers.image containers.livenessProbe.failureThreshold dnsPolicy ' +
+        'hostAliases.hostnames hostAliases.ip securityContext.runAsUser terminationGracePeriodSeconds',
+      'fields of kube-controller-manager: containers.image',
+      'fields of kube-scheduler: containers.image',
+    ]);
+
+    const containers = [{ name: 'kube-apiserver', livenessProbe }];
+    master.write('patches/kube-apiserver.yaml', stringify({ spec: { ...ofPod, containers } }));
+    master.edit('configmap', (config) => (config.imageRepository = mirror));
+    const known = changed(design, ({ cluster, hosts }) => {
+      cluster.imageRegistry = mirror;
+      for (const host of hosts) host.kubeadm = master.patches;
+    });
+    expect(await master.complaint(upgraded(known), known)).toBe('');
+  });
+
+  it('passes if only values differ that kubeadm derives', async () => {
+    const design = stackedDesign(3);
+    const master = await installedMaster(design);
+    master.edit('manifests/kube-scheduler.yaml', ({ spec }) => {
+      const [container] = spec.containers;
+      // The host follows `--bind-address`. The path is that of kubeadm 1.31, and the port that of 1.33.
+      Object.assign(container.livenessProbe.httpGet, {
+        host: '10.0.0.21',
+        path: '/healthz',
+        port: 10259,
+      });
+      // From a longer `controlPlaneComponentHealthCheck` at the installation.
+      container.startupProbe.failureThreshold = 60;
+      container.ports = [{ containerPort: 1234 }];
+      container.image = 'registry.k8s.io/kube-scheduler:v1.30.0';
+    });
+    expect(await master.complaint(upgraded(design))).toBe('');
+  });
+
+  it('checks etcd if each phase has its own subfolder, as with kubeadm 1.31', async () => {
+    const design = stackedDesign(3);
+    const master = await installedMaster(design);
+    const folder = 'KUBEADM_INIT_DRYRUN_DIR';
+    master.write(
+      'bin/kubeadm',
+      `#!/bin/sh\n${folder}=$(mktemp -d "$${folder}/XXXXXX") exec ${kubeadm} "$@"\n`,
+    );
+    const flag = { name: 'log-level', value: 'warn' };
+    master.edit('manifests/etcd.yaml', ({ spec }) =>
+      spec.containers[0].command.push('--log-level=warn'),
+    );
+    expect(listedIn(await master.complaint(upgraded(design)))).toEqual([
+      'flags of etcd: --log-level',
+    ]);
+
+    master.edit('configmap', ({ etcd }) => etcd.local.extraArgs.push(flag));
+    const known = changed(design, ({ etcdClusters }) => etcdClusters[0]!.options.push(flag));
+    expect(await master.complaint(upgraded(known), known)).toBe('');
+  });
+
+  it('fits the longest list into the 12 lines that change.sh shows', async () => {
+    const design = stackedDesign(3);
+    const master = await installedMaster(design);
+    for (const program of programs) {
+      master.edit(`manifests/${program}.yaml`, ({ spec }) => {
+        spec.dnsPolicy = 'Default';
+        spec.containers[0].command.push('--own');
+        spec.containers[0].env = [{ name: 'OWN', value: '1' }];
+        spec.containers[0].volumeMounts.push({ name: 'own', mountPath: '/own' });
+        spec.volumes.push({ name: 'own', hostPath: { path: '/own' } });
+      });
+    }
+    const [first = ''] = (await master.complaint(upgraded(design))).split('\nFrom ');
+    expect(first.match(/s of [\w-]+:/g)).toHaveLength(16);
+    expect(first.split('\n').length).toBeLessThanOrEqual(12);
   });
 
   it('stops, and says why, if kubeadm cannot answer', async () => {

@@ -76,6 +76,8 @@ case $self in
         text=$(cat)
         case $text in
             *'what the host is.'* | *'for setup.sh --reset'*) cluster=$given exec sh -c "$(printf '%s\n' "$text" | localise)" ;;
+            # The file “dry-run-CONFIG” has the complaint of check-manifests.sh.
+            *check_manifests*) ! has "dry-run-$1" || { cat "$here/dry-run-$1" >&2; exit 1; } ;;
             *'usage: spread-dns.sh'*) is_answered && if [ "${2:-}" = --check ]; then [ -e "$cluster/spread" ]; else : >"$cluster/spread"; fi ;;
             *'usage: label-nodes.sh'*) is_answered && { [ "${2:-}" = --check ] || echo "$*" >"$cluster/labels"; } ;;
             *'kind: DaemonSet'*) is_answered && for node in "$HOSTS"/*/node; do host=${node%/*} && here=$host && host=${host##*/} && note pod; done ;;

@@ -82,6 +82,14 @@ check_again() {
     # Repeating it unasked could restart a master while another one is down.
     stop 1 noLonger
 }
+# Ends the advice if check-manifests.sh has listed edits. Its dry runs end step 1, so --from 2 skips nothing else.
+stop_at_lost_edits() {
+    if grep -Eqs 'flags of kube-apiserver:.* --encryption-provider-config( |$)' "$log"; then stop 1 keepEncryption goOn; fi
+    [ "$number" = 1 ] || return 0
+    # If a dry run has failed for another reason, the list may be incomplete.
+    for file in "$logs"/failures/*; do grep -qs 'kubeadm would write manifests' "$file" || return 0; done
+    stop 1 goOn giveUpEdits
+}
 take_step() {
     tell step
     play changes print
@@ -89,6 +97,7 @@ take_step() {
     note_progress "$number" "$finished_items"
     if ! play run || ! play check; then
         show_failure
+        stop_at_lost_edits
         [ -z "$looks" ] || stop 1 goOn
         stop 1 goOn rollBack
     fi

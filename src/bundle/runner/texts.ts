@@ -181,6 +181,9 @@ const change = localizedTexts({
     'The plan takes these hosts as permanently lost, but they still run: {hosts}. Switch them off, or make a plan without --dead.',
   notBare:
     'These new hosts already have cluster files, so they may belong to another cluster: {hosts}. The plan would overwrite their programs and files. Check their addresses in the target design. Go on only if these hosts are no longer in use.',
+  keepEncryption:
+    'You must keep --encryption-provider-config. Without that flag, Secrets would become unreadable.',
+  giveUpEdits: 'Or give up the listed edits: {again} --from 2',
   keepOff: 'The lost hosts must never start again with their old disks: {lost_hosts}',
   undoTasks:
     'A rollback can interrupt the API as its step did. The script stops at each instruction: carry it out before you type “yes”.',

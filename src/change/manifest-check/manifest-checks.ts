@@ -2,8 +2,8 @@ import type { BundleFile } from '../../bundle/exporter.ts';
 import { initPath } from '../../bundle/kubernetes/kubeadm.ts';
 import { patchesFolderOf } from '../../bundle/kubernetes/with-kept-fields.ts';
 import { linesAfterShebang } from '../../bundle/runner/runner-files.ts';
-import { pipeStdinToHosts } from '../../bundle/shell/remote.ts';
-import { stepCommands } from '../../bundle/shell/step.ts';
+import { pipeStdinToEachHost, tryEachCommand } from '../../bundle/shell/remote.ts';
+import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { groupBy } from '../../design/model/utils/group-by.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { isOlder } from '../../design/model/releases/release.ts';
@@ -19,12 +19,19 @@ import { withRunningVersions } from '../designs/running-versions.ts';
 import { joinWithSpaces } from '../../report/blocks/inline.ts';
 
 const texts = localizedTexts({
+  purpose:
+    'kubeadm writes new manifests in this plan. A dry run on each master looks for flags, variables, volumes and fields that they would lose.',
   design:
-    'kubeadm must not drop an edit of the manifests, so a dry run on each master shows what it would write from the design. If it lists flags or volumes, import the cluster again, or enter them in both designs. Then plan again.',
+    'If flags or volumes are listed for the design, import the cluster again, or enter them in both designs. Then plan again.',
   cluster:
-    'In this plan, kubeadm also writes manifests from its ConfigMap. If the dry run lists flags or volumes, copy them there from the manifest: run `kubectl -n kube-system edit configmap kubeadm-config`. Below the program, such as `apiServer`, add each flag to `extraArgs` (`name` without the dashes, and `value` in quotes), and each volume to `extraVolumes` (`name`, `hostPath`, `mountPath`, `readOnly`, `pathType`). Then run this step again.',
+    'If flags or volumes are listed for the ConfigMap, copy them there from the manifest: run `kubectl -n kube-system edit configmap kubeadm-config`. Below `apiServer`, `controllerManager`, `scheduler` or `etcd.local`, add each flag to `extraArgs` (`name` without the dashes, and `value` in quotes), and each volume to `extraVolumes` (`name`, `hostPath`, `mountPath`, `readOnly`, `pathType`).',
+  oldFormat: 'Before Kubernetes {version}, a flag in `extraArgs` has the form `NAME: "VALUE"`.',
   patches:
-    'Anything else, or a value that differs between masters, needs a patch. On each master, save only these fields of the pod in a new folder, in a file such as `kube-apiserver.yaml`. In both designs, enter the folder as `HOST.kubeadm.InitConfiguration.patches.directory`, with the name of each master as HOST, and plan again. If you no longer need an edit, remove it from the manifests.',
+    'Fields, variables, volumes of etcd, and values that differ between masters need a patch. On each master, save only these parts of the manifest in a new folder, in a file of the same name, such as `kube-apiserver.yaml`. Keep `spec` and the `name` of the container above them. For a flag, keep the whole `command`. In both designs, enter the folder as `HOST.kubeadm.InitConfiguration.patches.directory`, with the name of each master as HOST, and plan again.',
+  image:
+    'Do not patch the image of a control plane program, because that would pin its version. Enter its registry as `cluster.imageRegistry` in both designs, and as `imageRepository` in the ConfigMap.',
+  giveUp:
+    'If `--encryption-provider-config` is listed, you must keep that flag, or Secrets would become unreadable. Otherwise you can give up the listed edits, and go on with `sh change.sh --from 2`.',
   unpatched:
     'The new master {name} has no patches, so this dry run uses none. To give it those of the others, enter their folder for it in the target design.',
 });
@@ -39,6 +46,9 @@ const sources = import.meta.glob<string>('./*.sh', {
 
 /** The first kubeadm that reads the format of the exported configuration. */
 const firstReader = '1.31';
+
+const hasOldKubeadm = ({ now }: PlanDraft): boolean =>
+  isOlder(now.cluster.kubernetesVersion, firstReader);
 
 /** One dry run of kubeadm on the masters. */
 interface DryRun {
@@ -72,11 +82,14 @@ export function planManifestChecks(
     const step = draft.steps[at];
     if (step === undefined) continue;
     const here = at === 0 ? masters : draft.siteOf(step.topology).controlPlanes;
-    const items = checkItems(own, here);
+    const advice = adviceItem(own, here, hasOldKubeadm(start));
+    const commands = dryRunCommands(own, here);
+    // The dry runs end step 1, so `--from 2` skips nothing else. Only PLAN.md has `giveUp`:
+    // change.sh sees the list, and prints the half that applies.
     draft.steps[at] =
       at === 0
-        ? { ...step, check: [...step.check, ...items] }
-        : { ...step, run: [...items, ...step.run] };
+        ? { ...step, check: [...step.check, advice, stepText(texts.giveUp), commands] }
+        : { ...step, run: [advice, commands, ...step.run] };
   }
   const designs = new Map([
     ['running', draft.installed.running],
@@ -100,7 +113,7 @@ export function planManifestChecks(
 export function manifestScriptFiles({ manifestScript }: ChangePlan, header: string): BundleFile[] {
   if (manifestScript === undefined) return [];
   const about =
-    'Fails if kubeadm would drop an edit from the manifests of this master. Changes nothing, and prints no values. ' +
+    'Looks for flags, variables, volumes and fields that kubeadm would drop from the manifests of this master. Changes nothing, and prints no values. ' +
     'The first argument is the configuration: “cluster” for the ConfigMap, or one of the designs at the end.';
   const content = script([header, about, 'shellcheck disable=SC1112,SC2016'], manifestScript);
   return [{ path: manifestScriptName, content, mode: 0o755, syntax: 'shell' }];
@@ -109,7 +122,7 @@ export function manifestScriptFiles({ manifestScript }: ChangePlan, header: stri
 /** Finds the configuration of each step in which kubeadm writes manifests, and later uploads. */
 function dryRunsOf(draft: PlanDraft, start: PlanDraft, always: readonly string[]): DryRun[] {
   // An older kubeadm can only be asked about the design after it has been upgraded.
-  const isOld = isOlder(start.now.cluster.kubernetesVersion, firstReader);
+  const isOld = hasOldKubeadm(start);
   const ofUpload = ({ files, step }: KubeadmUpload, options: readonly string[]): DryRun => ({
     config: files.folder,
     step: isOld ? step : 0,
@@ -145,33 +158,41 @@ function dryRunsOf(draft: PlanDraft, start: PlanDraft, always: readonly string[]
     : [...unused.map((upload) => ofUpload(upload, [spareOwn])), ...writes];
 }
 
-/** The designs come first, because correcting them needs a new plan. */
-function checkItems(runs: readonly DryRun[], masters: readonly SiteHost[]): PlanItem[] {
+const readsConfigMap = ({ config }: DryRun): boolean => config === 'cluster';
+
+/** Does all dry runs before it fails, so that one stop lists all losses. */
+function dryRunCommands(runs: readonly DryRun[], masters: readonly SiteHost[]): PlanItem {
   const commandsOf = ({ config, joining, options }: DryRun): string[] =>
     Array.from(
       groupBy(masters, (at) => patchesFolderOf((joining ?? at).host) ?? ''),
       ([folder, hosts]) => {
         const patches = folder === '' ? [] : [`--patches=${folder}`];
         const call = command('sh', '-s', config, ...patches, ...options);
-        return `${pipeStdinToHosts(hosts, call)} <${manifestScriptName}`;
+        return `${pipeStdinToEachHost(hosts, call)} <${manifestScriptName}`;
       },
     );
-  return (['design', 'cluster'] as const).flatMap((source): PlanItem[] => {
-    const own = runs.filter(({ config }) => (config === 'cluster') === (source === 'cluster'));
-    if (own.length === 0) return [];
-    const unpatched = masters.some(({ host }) => patchesFolderOf(host))
-      ? own.find(({ joining }) => joining && !patchesFolderOf(joining.host))?.joining
-      : undefined;
-    const advice = [
-      ...(unpatched ? [message(texts.unpatched, { name: unpatched.name })] : []),
-      message(texts[source]),
-      message(texts.patches),
-    ];
-    return [
-      { text: joinWithSpaces(...advice), shown: 'on-failure' },
-      stepCommands(...new Set(own.flatMap(commandsOf))),
-    ];
-  });
+  return stepCommands(tryEachCommand([...new Set(runs.flatMap(commandsOf))]));
+}
+
+/** Says where each kind of edit belongs, so that kubeadm keeps it. */
+function adviceItem(
+  runs: readonly DryRun[],
+  masters: readonly SiteHost[],
+  isOld: boolean,
+): PlanItem {
+  const unpatched = masters.some(({ host }) => patchesFolderOf(host))
+    ? runs.find(({ joining }) => joining && !patchesFolderOf(joining.host))?.joining
+    : undefined;
+  const oldFormat = isOld ? [message(texts.oldFormat, { version: firstReader })] : [];
+  const text = joinWithSpaces(
+    message(texts.purpose),
+    ...(unpatched ? [message(texts.unpatched, { name: unpatched.name })] : []),
+    ...(runs.every(readsConfigMap) ? [] : [message(texts.design)]),
+    ...(runs.some(readsConfigMap) ? [message(texts.cluster), ...oldFormat] : []),
+    message(texts.patches),
+    message(texts.image),
+  );
+  return { text, shown: 'on-failure' };
 }
 
 /** The ClusterConfiguration of a design's `init.yaml`. Empty if the design has no such file. */

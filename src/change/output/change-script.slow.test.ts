@@ -55,3 +55,37 @@ it.each(['change.sh', 'PLAN.md'])('%s asks only for a new VIP whether it is free
   expect(asked(design('10.0.0.101', 0))).toEqual(['10.0.0.101']);
   expect(asked(design('10.0.0.100', 1))).toBeNull();
 });
+
+it('lists the lost edits of all dry runs, and offers to give them up only if that is safe', () => {
+  const [from, to] = [shopDesign(2, 0), shopDesign(3, 0)];
+  const hosts = installedHosts(from);
+  hosts.unpack('plan', planBundleFor(from, to));
+  hosts.exportDesign(to);
+  const lost = (line: string): string =>
+    `From it, kubeadm would write manifests that lack or change these:\n  ${line}\n`;
+  hosts.happen('master-1/dry-run-files-1', lost('fields of etcd: dnsPolicy'));
+  const stopWith = (complaint: string): string => {
+    hosts.happen('master-2/dry-run-cluster', complaint);
+    const said = expectExitStatus(1, hosts.run('sh plan/change.sh'));
+    expect(said).toContain('fields of etcd: dnsPolicy');
+    return said;
+  };
+
+  const encrypted = stopWith(lost('flags of kube-apiserver: --v --encryption-provider-config'));
+  expect(encrypted).toContain('Secrets would become unreadable');
+  expect(encrypted).not.toContain('--from');
+  expect(stopWith('kubeadm cannot say what it would write\n')).not.toContain('--from');
+  expect(stopWith(lost('flags of etcd: --log-level'))).toMatch(
+    /--log-level[^]*`etcd\.local`[^]*: sh plan\/change\.sh --from 2\n$/,
+  );
+  expectExitStatus(0, hosts.run('sh plan/change.sh --from 2', { input: 'yes\n'.repeat(9) }));
+  expect(hosts.read('master-3/master')).toBeDefined();
+});
+
+it('names the package if crictl is missing', () => {
+  const hosts = installedHosts(shopDesign(1, 0));
+  hosts.unpack('plan', planBundleFor(shopDesign(1, 0), shopDesign(1, 1)));
+  const said = expectExitStatus(1, hosts.run('rm bin/crictl && sh plan/change.sh'));
+  expect(said).toContain('master-1: crictl is missing: install the package cri-tools');
+  expect(said).not.toContain('--from');
+});

@@ -131,6 +131,11 @@ it('asks an old kubeadm only about its ConfigMap, and about the design after the
   const { steps } = planWithTexts(from, to);
   expect(steps('prepare')[0]?.check.match(/sh -s [\w-]+/g)).toEqual(['sh -s cluster']);
   expect(steps('install-files').at(-1)?.run).toMatch(/sh -s files-\d[^]*upload-config/);
+  // `--from 2` skips only the dry runs, because they end step 1. No later step offers it.
+  expect(steps('prepare')[0]?.check).toMatch(
+    /NAME: "VALUE".*\n.*--from 2`\.\n.*<check-manifests\.sh$/,
+  );
+  expect(steps('install-files').at(-1)?.run).not.toContain('--from');
 });
 
 it('looks at no flags if no manifest changes', () => {

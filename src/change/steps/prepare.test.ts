@@ -79,3 +79,11 @@ it.each([
     expect(spawnSync('sh', ['-c', script], { input }).status).toBe(status);
   },
 );
+
+it('asks the living masters for crictl, but only if the plan uses it', () => {
+  const [step] = planWithTexts(stackedDesign(3), stackedDesign(5), ['host-m1']).steps('prepare');
+  expect(step?.run).toMatch(/^.*`cri-tools`.*\n.* master-2,master-3 'command -v crictl /);
+  const to = externalDesign(3);
+  to.cluster.schedulerOptions = [{ name: 'v', value: '3' }];
+  expect(planWithTexts(externalDesign(3), to).steps('prepare')[0]?.run).not.toContain('crictl');
+});
