@@ -20,7 +20,7 @@ export class WorkingCopy {
   constructor(port: string) {
     this.#port = port;
     this.quorate('edit', file, '--start', 'stacked-3-zones');
-    const commented = this.read().replace('name: lb-2\n', 'name: lb-2 # in the old rack\n');
+    const commented = this.read().replace(/name: lb-2,.*/, '$& # in the old rack');
     this.committed = `# Reviewed by the platform team.\n${commented}`;
     this.write(this.committed);
     this.git('init', '--quiet');

@@ -79,7 +79,7 @@ export function editedManifestPlays(stage: WholeStage): WholePlay[] {
         `mkdir -p ${patches} && cat >${patches}/kube-apiserver.yaml`,
         patch,
       );
-    const run = planUpgrade(stage, 'patched', withPatchesFolder(imported, masters));
+    const run = planUpgrade(stage, 'patched', withPatchesFolder(imported));
     await finishScript(stage, run, '');
     stage.design = run.target;
     const local = `--server https://localhost:${run.target.topology.cluster.apiServerPort} --tls-server-name kubernetes`;
@@ -130,9 +130,10 @@ async function importCluster(stage: WholeStage): Promise<Topology> {
 }
 
 /** Follows the advice of the plan: sets `HOST.kubeadm.InitConfiguration.patches.directory`. */
-function withPatchesFolder(topology: Topology, masters: readonly string[]): Topology {
+function withPatchesFolder(topology: Topology): Topology {
+  const masters = topology.components.filter(({ kind }) => kind === 'control-plane');
   const hosts = topology.hosts.map((host) => {
-    if (!masters.includes(host.name)) return host;
+    if (!masters.some((master) => master.host === host.id)) return host;
     const InitConfiguration = {
       ...host.kubeadm?.['InitConfiguration'],
       patches: { directory: patches },

@@ -77,7 +77,7 @@ test('the main job, while an agent, an editor, git and a second browser change t
     await agent.client.close();
   }
 
-  copy.replace('name: zone-b', 'name: muc # typed in an editor');
+  copy.write(copy.read().replace(/name: zone-b(.*)/, 'name: muc$1 # typed in an editor'));
   await changes.decide('accept', 'muc');
   await expect(changes.root).toBeHidden();
 
@@ -89,7 +89,7 @@ test('the main job, while an agent, an editor, git and a second browser change t
   await designer.rename('production');
   await expect(second.designName).toHaveText('production');
   expect(copy.git('diff', '--numstat')).toBe(`4\t4\t${file}\n`);
-  expect(copy.read()).toContain('name: muc # typed in an editor');
+  expect(copy.read()).toMatch(/name: muc.* # typed in an editor/);
   expect(copy.git('status', '--short')).toBe(` M ${file}\n`);
 
   // What the page exports is the design of the file.
