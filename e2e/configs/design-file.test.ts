@@ -16,13 +16,14 @@ import json, sys, yaml
 json.dump([yaml.safe_load(text) for text in json.load(sys.stdin)], sys.stdout)
 `;
 
+const dataOf = (design: Topology): unknown => JSON.parse(writeDocument(design));
 const asNewFile = (design: Topology): string => designFileText('a.yaml', design);
 
-async function expectSameData(designs: readonly Topology[], write = asNewFile): Promise<void> {
-  const stdin = JSON.stringify(designs.map(write));
+async function readWithPyYaml(texts: readonly string[]): Promise<unknown> {
+  const stdin = JSON.stringify(texts);
   const { stdout, stderr } = await runProgram(ansiblePython(), ['-c', LOAD_ALL], { stdin });
   expect(stderr).toBe('');
-  expect(JSON.parse(stdout)).toEqual(designs.map((design) => JSON.parse(writeDocument(design))));
+  return JSON.parse(stdout);
 }
 
 const awkwardTexts = [
@@ -40,12 +41,13 @@ describeWith(['ansible-inventory'], 'PyYAML', () => {
     const read = readDocument(readFileSync(file, 'utf8'), 'tutorial');
     if (!read.ok) throw new Error(read.message.text.en);
     expect(asNewFile(read.topology).trimEnd().split('\n').length).toBeLessThanOrEqual(85);
-    await expectSameData([read.topology]);
+    expect(await readWithPyYaml([asNewFile(read.topology)])).toEqual([dataOf(read.topology)]);
   });
 
   it('reads templates and generated designs', async () => {
     const generated = fc.sample(arbitraryTopology(), { seed: 1, numRuns: 40 });
-    await expectSameData([...templates.map(({ build }) => build()), ...generated]);
+    const designs = [...templates.map(({ build }) => build()), ...generated];
+    expect(await readWithPyYaml(designs.map(asNewFile))).toEqual(designs.map(dataOf));
   });
 
   it('reads awkward texts in a new file, a new element and a changed value', async () => {
@@ -55,8 +57,10 @@ describeWith(['ansible-inventory'], 'PyYAML', () => {
         .cluster({ apiServerOptions: values.map((value) => ({ name: 'own', value })) })
         .build();
     const designs = awkwardTexts.map((text) => withFlags(text));
-    await expectSameData(designs);
-    for (const before of [withFlags(), withFlags('plain')])
-      await expectSameData(designs, (after) => rewriteDocument(asNewFile(before), before, after));
+    expect(await readWithPyYaml(designs.map(asNewFile))).toEqual(designs.map(dataOf));
+    for (const before of [withFlags(), withFlags('plain')]) {
+      const edited = designs.map((after) => rewriteDocument(asNewFile(before), before, after));
+      expect(await readWithPyYaml(edited)).toEqual(designs.map(dataOf));
+    }
   });
 });
