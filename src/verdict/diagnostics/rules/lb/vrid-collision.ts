@@ -15,11 +15,11 @@ export const rule = ruleOnVip({
   title: 'Duplicate virtual router ID',
   says: {
     mixed:
-      '“{endpoint}” and “{first}” use virtual router ID {id} on the same segment, so their load balancers treat each other as peers.',
+      '“{endpoint}” and “{first}” use virtual router ID {id} on the same segment, so their load balancers can treat each other as peers.',
     unicast:
       '“{endpoint}” and “{first}” share virtual router ID {id}. Only their unicast peer lists keep them apart.',
   },
-  why: 'The ID identifies a VRRP group on its segment. If two groups share one, the group with the lower priority gives up its VIP.',
+  why: 'The ID identifies a VRRP group on its segment. Two groups that share one can disturb each other, and one of them can lose its VIP.',
   remedy: 'Give every VRRP group on a segment its own ID.',
   field: 'virtualRouterId',
   references: [references.keepalivedConf, references.vrrp],
