@@ -4,6 +4,9 @@ import { etcdAccessOf, indexTopology } from '../../design/graph/topology-index.t
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { matchingReaderIds } from './read-configs.ts';
+import { bestRepair } from '../../verdict/advice/advise.ts';
+import { fixFor } from '../../verdict/diagnostics/fix.ts';
+import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 
 const three = [1, 2, 3];
@@ -111,4 +114,127 @@ it.each([
   });
   expect(balancers.length > 0).toBe(isOfApi);
   expect(leftOut.includes('address 10.0.0.100')).toBe(!isOfApi);
+});
+
+/** The pods of etcd on the hosts `m4` and so on, with the label that kubeadm gives all of them. */
+const labelledPods = (hosts: readonly number[]): Record<string, string> =>
+  Object.fromEntries(
+    hosts
+      .map((n) => etcdPod(n, hosts, []))
+      .map(([file, text]) => [file, `${text}metadata:\n  labels:\n    tier: control-plane\n`]),
+  );
+
+it('takes etcd pods for stacked only if they are on the masters, whichever file names these', () =>
+  fc.assert(
+    fc.asyncProperty(
+      fc.constantFrom(three, [4, 5, 6], [4, 5, 6, 7, 8]),
+      fc.subarray(['hosts.ini', 'haproxy.cfg', 'kube-apiserver.yaml'], { minLength: 1 }),
+      async (hosts, given) => {
+        const urls =
+          hosts === three
+            ? 'https://127.0.0.1:2379'
+            : hosts.map((n) => `https://10.0.0.1${n}:2379`).join();
+        const others = [
+          ['hosts.ini', inventory],
+          ['haproxy.cfg', haproxyFile()],
+          ...three.map((n) => [
+            `m${n}/kube-apiserver.yaml`,
+            podManifest('kube-apiserver', [
+              `advertise-address=10.0.0.1${n}`,
+              `etcd-servers=${urls}`,
+            ]),
+          ]),
+        ].filter(([file = '']) => given.some((each) => file.endsWith(each)));
+        const read = await importFiles({ ...labelledPods(hosts), ...Object.fromEntries(others) });
+        expect(read.masters).toHaveLength(3);
+        expect(read.members).toEqual(hosts.map((n) => `m${n} 10.0.0.1${n}`));
+        expect(read.topology.etcdClusters).toMatchObject([
+          { placement: hosts === three ? 'stacked' : 'external' },
+        ]);
+        expect(read.leftOut).toEqual([]);
+      },
+    ),
+    { numRuns: 40 },
+  ));
+
+it.each([[[1]], [three]])('takes the hosts %j of lone etcd pods for masters', async (hosts) => {
+  expect((await importFiles(labelledPods(hosts))).masters).toHaveLength(hosts.length);
+});
+
+it('asks about an etcd whose only endpoint is the VIP', async () => {
+  const { unknown, alarms } = await importFiles({
+    'kubeadm.yaml':
+      'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\netcd:\n  external:\n    endpoints: [https://10.0.0.100:2379]\n',
+    'haproxy.cfg': haproxyFile(),
+    'keepalived.conf': keepalivedFile(),
+  });
+  expect(unknown).toContain('etcd-placement');
+  expect(alarms).not.toContain('etcd/no-members');
+});
+
+const kubeVipPod = (name: string, value: string) => ({
+  'kube-vip.yaml': `apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - image: kube-vip:v0.8.0\n    env:\n    - {name: cp_enable, value: "true"}\n    - {name: address, value: 10.0.3.9}\n    - {name: ${name}, value: "${value}"}\n`,
+});
+
+it.each<[Record<string, string>, string[]]>([
+  [kubeVipPod('vip_subnet', '22'), ['10.0.0.0/22']],
+  [kubeVipPod('vip_subnet', '/22'), ['10.0.0.0/22']],
+  [kubeVipPod('vip_subnet', '22,64'), ['10.0.0.0/22']],
+  [kubeVipPod('vip_cidr', '22'), ['10.0.0.0/22']],
+  [kubeVipPod('vip_subnet', '32'), []],
+  [
+    {
+      'group_vars/all.yml':
+        'kube_vip_enabled: true\nkube_vip_address: 10.0.3.9\nkube_vip_cidr: 22\n',
+    },
+    ['10.0.0.0/22'],
+  ],
+  [
+    { 'hosts.csv': 'name,ip,role\nm1,10.0.0.11,master\napi,10.0.3.9/22,kube-vip\n' },
+    ['10.0.0.0/22'],
+  ],
+  [{ 'hosts.ini': `${inventory.trim()} net=10.0.0.13/28\n` }, ['10.0.0.0/28']],
+  [{ 'hosts.ini': `${inventory.trim()} # was 10.0.0.13/28\n` }, []],
+  [{ 'hosts.ini': `${inventory}; 10.0.0.13/28\n` }, []],
+])('keeps a stated prefix, but none of a comment: case %#', async (files, subnets) => {
+  const { topology } = await importFiles({ 'hosts.ini': inventory, ...files });
+  expect(topology.network.hostSubnets.map(({ cidr }) => cidr)).toEqual(subnets);
+});
+
+it.each([
+  [
+    '/data/etcd',
+    { ClusterConfiguration: { etcd: { local: { dataDir: '/data/etcd' } } } },
+    'etcd.local.dataDir',
+  ],
+  ['/data/m#', undefined, 'not all etcd members have the data folder /data/m1'],
+])(
+  'keeps the data folder %s of etcd.service if all members have it',
+  async (folder, kept, note) => {
+    const unit = `[Service]\nExecStart=/usr/bin/etcd --name m# --data-dir ${folder} --initial-advertise-peer-urls https://10.0.0.1#:2380\n`;
+    const files = three.map((n) => [`m${n}/etcd.service`, unit.replaceAll('#', String(n))]);
+    const { topology, notes, leftOut } = await importFiles(Object.fromEntries(files));
+    expect(topology.cluster.kubeadm).toEqual(kept);
+    expect(notes).toContain(note);
+    expect(leftOut).toEqual([]);
+  },
+);
+
+it('offers no repair for a host while two files give it different addresses', async () => {
+  const pods = Object.entries(labelledPods(three)).map(([file, text]) => [
+    file,
+    text.replaceAll('10.0.0.11', '10.0.0.100'),
+  ]);
+  const { topology, leftOut } = await importFiles({
+    ...Object.fromEntries(pods),
+    'm2/haproxy.cfg': haproxyFile({ bind: '*:8443' }),
+    'm2/keepalived.conf': keepalivedFile(),
+  });
+  expect(leftOut).toContain('conflict m1');
+  const index = indexTopology(topology);
+  const problem = runDiagnostics(index).find(({ rule }) => rule === 'lb/vip-is-host-ip')!;
+  expect(problem).toMatchObject({ severity: 'error', fixable: false });
+  expect(bestRepair(index)).toBeUndefined();
+  const dismissed = indexTopology({ ...topology, checks: { ...topology.checks, leftOut: [] } });
+  expect(fixFor(dismissed, problem)).toBeDefined();
 });

@@ -1,4 +1,5 @@
 import type { Command } from '../../design/commands/command.ts';
+import { disputedElements } from '../../design/model/checks/left-out.ts';
 import { localized } from '../../design/model/message.ts';
 import type { Fix } from './diagnostic.ts';
 import type { Facts, RuleViolation, Rule, RuleFix } from './rule.ts';
@@ -14,6 +15,9 @@ export function buildRuleFix(
   diagnostic: RuleViolation,
 ): Fix | undefined {
   const { index, design } = context;
+  const disputed = disputedElements(design.topology);
+  if (disputed.some(({ id }) => diagnostic.targets.some((each) => each.id === id)))
+    return undefined;
   const facts = { ...context, index: design } as Facts;
   const element = checked === index ? (design as never) : checked;
   const described = typeof fix === 'function' ? fix(element, facts, diagnostic) : fix;

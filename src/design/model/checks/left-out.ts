@@ -1,5 +1,5 @@
 import { localizedTexts, message, type Message } from '../message.ts';
-import type { Topology } from '../topology.ts';
+import type { Component, Host, Topology } from '../topology.ts';
 import { groupBy } from '../utils/group-by.ts';
 
 /**
@@ -111,13 +111,13 @@ const texts = localizedTexts({
 export type LeftOutKind = keyof typeof leftOutTexts;
 
 /** A part of the imported files that may matter, and is not in the design. */
-export interface LeftOut {
+export type LeftOut = {
   readonly kind: LeftOutKind;
   /** The file, with its line if there is one. */
   readonly place: string;
   /** An address, or the name of a host, key or column. Never a whole line, which can hold a secret. */
   readonly about?: string | undefined;
-}
+};
 
 /**
  * A part of the files that an import skipped, as stored in `checks.leftOut`. Newer versions of
@@ -144,6 +144,23 @@ const rejections: readonly string[] = [
 /** Whether an import found that a program rejects one of the files. */
 export const hasRejectedFile = ({ checks }: Topology): boolean =>
   checks.leftOut?.some(({ kind }) => rejections.includes(kind)) ?? false;
+
+/**
+ * The hosts about which the imported files disagree, and their components. They get no repair,
+ * because the design may hold the wrong one of the two entries.
+ */
+export function disputedElements({ checks, hosts, components }: Topology): (Host | Component)[] {
+  const names = (checks.leftOut ?? []).flatMap(({ kind, about }) =>
+    kind === 'conflict' && about ? `${about.toLowerCase()}.` : [],
+  );
+  if (names.length === 0) return [];
+  return (
+    hosts
+      // A file can have the full DNS name of a host.
+      .filter(({ name }) => names.some((each) => each.startsWith(`${name.toLowerCase()}.`)))
+      .flatMap((host) => [host, ...components.filter((each) => each.host === host.id)])
+  );
+}
 
 /**
  * Left-out entries that share one message: those of one kind in one file, or identical ones in

@@ -24,6 +24,8 @@ import { formatFileLine } from './known-hosts.ts';
 import type { FileLine } from '../facts.ts';
 
 const texts = localizedTexts({
+  ownFolders:
+    'not all etcd members have the data folder {dataDir}, so the design does not keep it.',
   kept: 'The design has no properties for these kubeadm settings: {fields}. They are kept and exported unchanged.',
 });
 
@@ -93,8 +95,11 @@ function fieldsOfManifests(evidence: Evidence, configured: FieldTree): FieldTree
   if (moved === undefined) return fields;
   const { at, dataDir = '' } = moved;
   const etcd = recordOrEmpty(configured['etcd']);
-  if (members.some((each) => each.dataDir !== dataDir)) noteUnshared(at, dataDir);
-  else fields['etcd'] = { ...etcd, local: { ...recordOrEmpty(etcd['local']), dataDir } };
+  if (members.every((each) => each.dataDir === dataDir))
+    fields['etcd'] = { ...etcd, local: { ...recordOrEmpty(etcd['local']), dataDir } };
+  else if (moved.placement === 'stacked') noteUnshared(at, dataDir);
+  // Services often name the folder after the member, so the import stays complete.
+  else evidence.addNote(at, texts.ownFolders, { dataDir });
   return fields;
 }
 

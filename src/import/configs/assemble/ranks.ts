@@ -69,8 +69,36 @@ export function resolveHostsByRank(sources: readonly FactSource[]): {
   readonly facts: readonly Fact[];
   readonly notes: readonly ConfigNote[];
 } {
-  const ranking = new Ranking(sources);
+  const ranking = new Ranking(withExternalEtcdPods(sources));
   return { facts: ranking.acceptedFacts(), notes: ranking.rejectionNotes() };
+}
+
+/**
+ * Marks etcd's static pods as external if another file lists the masters, and no member is on one.
+ * kubeadm labels both kinds of pods alike, and the hosts of stacked ones would count as masters.
+ */
+function withExternalEtcdPods(sources: readonly FactSource[]): readonly FactSource[] {
+  const all = sources.flatMap(({ facts, reader }) => facts.map((fact) => ({ fact, reader })));
+  const placed = all.filter(({ fact }) => fact.kind === 'etcd' && fact.placement);
+  // If another file states the placement, `assembleEtcd` decides.
+  if (placed.length === 0 || placed.some(({ reader }) => reader !== 'etcd')) return sources;
+  const external = sources.map((source) => ({
+    ...source,
+    facts: source.facts.map((fact): Fact =>
+      fact.kind === 'etcd' && fact.placement ? { ...fact, placement: 'external' } : fact,
+    ),
+  }));
+  const evidence = new Evidence(external.flatMap(({ facts }) => facts));
+  const masters = [...evidence.masters];
+  const members = new Set(
+    evidence.etcd.flatMap((fact) => fact.members.map((each) => evidence.machineOf(each))),
+  );
+  // A single member can be on a master that the list lacks, and a master without an address can be any host.
+  const areApart =
+    members.size > 1 &&
+    masters.length > 1 &&
+    masters.every((host) => hasAddress(host) && !members.has(host));
+  return areApart ? external : sources;
 }
 
 class Ranking {

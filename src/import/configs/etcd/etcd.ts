@@ -25,13 +25,14 @@ const isMemberList = (text: string): boolean =>
 /** Keys of `etcd --config-file`, without indentation. */
 const configFile =
   /^(?:initial-cluster|initial-advertise-peer-urls|advertise-client-urls|listen-client-urls)[ \t]*:/m;
-/** kubeadm's labels for the etcd member on a master. */
+/** kubeadm's labels for an etcd member. `assembleEtcd` decides whether it is on a master. */
 const staticPod = /^kind: Pod$[\s\S]*\btier: control-plane\b/m;
 /**
  * Matches an etcd that runs as a workload, such as Calico's. It cannot be the cluster's own
  * datastore.
  */
 const workload = /^kind: *(?:DaemonSet|Deployment|StatefulSet)\b/m;
+const container = /\bimage["']?:|\b(?:docker|podman|nerdctl|rkt) run\b/;
 const unit = /^ExecStart=(?:\S*\/)?etcd[ \t]*\r?$/m;
 
 /**
@@ -95,12 +96,17 @@ function readEtcdOptions(
     if (fault !== undefined && text.includes('{{')) {
       notes.add(fault.line ?? 1, fault.message.text, fault.message.data);
     }
-    const isStacked = staticPod.test(text);
+    const isPod = staticPod.test(text);
+    // The folder inside another container is not that of the host.
+    const folder =
+      isPod || (commands.length === 1 && !container.test(text))
+        ? dataFolderOf(commands, isPod ? text : '')
+        : {};
     return {
       ok: true,
       facts: facts.map((fact) =>
-        fact.kind === 'etcd' && isStacked
-          ? { ...fact, placement: 'stacked', ...dataFolderOf(commands, text) }
+        fact.kind === 'etcd'
+          ? { ...fact, ...(isPod && { placement: 'stacked' }), ...folder }
           : fact,
       ),
       notes: notes.all,
@@ -110,13 +116,13 @@ function readEtcdOptions(
   return fault ?? placeholderValueError(values) ?? { ok: false, message: message(texts.nothing) };
 }
 
-/** Finds the data folder of a static pod on its host, which can mount it at another path. */
+/** Finds the data folder of a member on its host. A pod's `manifest` can mount it at another path. */
 function dataFolderOf(
   commands: readonly (readonly GivenOption[])[],
-  text: string,
+  manifest: string,
 ): { readonly dataDir?: string } {
   const inside = commands.flat().findLast(({ name }) => name === 'data-dir')?.value;
-  const read = readYamlFile(text, new FileNotes(''));
+  const read = readYamlFile(manifest, new FileNotes(''));
   const volume = (read.ok ? podContainers(read.documents) : [])
     .flatMap(({ extraVolumes }) => extraVolumes)
     .find(({ mountPath }) => mountPath === inside);

@@ -1,6 +1,7 @@
 import { customImageRegistry } from '../../../design/model/control-plane/kubeadm-fields.ts';
 import type { Variables } from './ansible-inventory.ts';
 import type { EtcdFact, Fact, FileLine, ProxyAnswers, ProxyFact } from '../facts.ts';
+import { kubeVipSubnet } from '../stated-subnets.ts';
 import { readAddressPort } from '../text/address-port.ts';
 import type { FileNotes } from '../text/notes.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
@@ -155,6 +156,7 @@ export function kubesprayFacts(variables: Variables, file: string, notes: FileNo
       peers: [],
       ...(usesBgp && !usesArp && { isRouted: true }),
       settings: { address: vip },
+      ...kubeVipSubnet(vip, variableText('kube_vip_cidr')),
       ...omitUndefined({ interface: variableText('kube_vip_interface') }),
     });
   }
