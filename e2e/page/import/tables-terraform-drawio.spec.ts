@@ -1,3 +1,4 @@
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { buildWorkbook } from '../../../src/testing/workbook.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
@@ -23,6 +24,45 @@ test('a workbook shows its rows first, and a column can be reassigned', async ({
   expect(failureDomains.map(({ name }) => name)).toEqual(['north', 'south']);
 });
 
+test('the preview names a hidden row, and waits if the names differ in an environment', async ({
+  designer,
+}) => {
+  const rows = ['prod-1', 'prod-2', 'test-1', 'prod-3'].map((name, at) => [
+    name,
+    'master',
+    `10.0.0.1${at}`,
+  ]);
+  const parts = unzipSync(buildWorkbook({ Hosts: [['Name', 'Role', 'IP'], ...rows] }));
+  const sheet = 'xl/worksheets/sheet0.xml';
+  parts[sheet] = strToU8(strFromU8(parts[sheet]!).replace('<row r="5"', '$& hidden="1"'));
+  await designer.dropFiles({ name: 'hosts.xlsx', content: zipSync(parts) });
+  const dialog = designer.page.getByRole('dialog');
+  await expect(dialog).toContainText('The hidden or struck-through row 5 was not used.');
+  const apply = dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 3 }));
+  await expect(apply).toBeDisabled();
+  await dialog.getByRole('button', namedBy('hosts:ask.one')).click();
+  await apply.click();
+  await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
+  const { checks } = await designer.topology();
+  expect(checks.unknown?.map(({ fact }) => fact)).not.toContain('column');
+});
+
+test('a list with a column of clusters opens the preview on an empty canvas', async ({
+  designer,
+}) => {
+  const content = 'name,ip,role,Cluster\nm1,10.0.0.1,master,east\nm2,10.0.0.2,master,west\n';
+  await designer.dropFiles({ name: 'hosts.csv', content });
+  await expect(designer.page.getByRole('dialog')).toContainText('masters of several clusters');
+});
+
+test('a page with a table keeps its configs', async ({ designer }) => {
+  const rows = [1, 2, 3].map((n) => `| m${n} | 10.0.0.1${n} | master |\n`).join('');
+  const config = 'listen k8s-api\n  bind *:6443\n  server m1 10.0.0.11:6443 check\n';
+  const content = `| Name | IP | Role |\n|-|-|-|\n${rows}\n\`\`\`\n${config}\`\`\`\n`;
+  await designer.dropFiles({ name: 'cluster.md', content });
+  await expect(designer.canvas.shapes('load-balancer')).toHaveCount(1);
+});
+
 test('Terraform files give their masters', async ({ designer }) => {
   await designer.dropFiles(
     { name: 'main.tf', content: 'resource "aws_instance" "master" {\n  count = var.masters\n}\n' },
@@ -46,6 +86,7 @@ test('a table of hosts on an empty canvas is the design of the command line', as
 }) => {
   const rows = [1, 2, 3].map((n) => `m${n},10.0.0.1${n},master\n`).join('');
   await designer.dropFiles({ name: 'hosts.csv', content: `name,ip,role\n${rows}` });
+  await designer.page.getByRole('button', namedBy('hosts:paste.apply', { count: 3 })).click();
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
   await expect(designer.canvas.shapes('etcd')).toHaveCount(3);
 });
@@ -87,6 +128,7 @@ test('pasted rows on an empty canvas give the same design as their file', async 
   await designer.undoButton().click();
   await expect(canvas.shapes('etcd')).toHaveCount(0);
   await designer.dropFiles({ name: 'hosts.csv', content });
+  await page.getByRole('button', namedBy('hosts:paste.apply', { count: 3 })).click();
   await expect(verdict.root).toContainText('Next: how do clients reach the API?');
   expect(await designer.topology()).toMatchObject({ hosts, components });
 });

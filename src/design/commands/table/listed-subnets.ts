@@ -19,7 +19,7 @@ export function subnetsInCell(cell = ''): string[] {
 }
 
 export const subnetsInRows = (rows: readonly ListRow[]): string[] =>
-  rows.flatMap(({ cells }) => subnetsInCell(cells.address));
+  rows.flatMap(({ cells, isUnusable }) => (isUnusable ? [] : subnetsInCell(cells.address)));
 
 /**
  * Adds the `listed` subnets to the design. Changes nothing if a host would be outside all subnets,

@@ -33,8 +33,11 @@ const ranks: readonly InstallerId[] = [
 ];
 
 /** The installer that the files name. Undefined if they name none. */
-export function installerIn({ clusters }: Evidence): InstallerId | undefined {
-  return ranks.find((id) => clusters.some(({ settings }) => settings.installer === id));
+export function installerIn({ clusters, machines }: Evidence): InstallerId | undefined {
+  return (
+    ranks.find((id) => clusters.some(({ settings }) => settings.installer === id)) ??
+    machines.find(({ installer }) => installer)?.installer
+  );
 }
 
 /** Adds notes on files of another installer. */

@@ -1,0 +1,113 @@
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { topologySchema } from '../../design/model/topology.ts';
+import { importFiles } from '../../testing/imported.ts';
+import { designFromPastedHosts, hostsAsLines } from '../../testing/pasted-rows.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
+
+workInEmptyFolder();
+
+/** A list with one master for each word, such as `cp1`, or `cp1,A` with a cell of `column`. */
+const listOf = (masters: string, column = 'zone', role = 'master'): string =>
+  `role,ip,name${masters.includes(',') ? `,${column}` : ''}\n${masters
+    .split(' ')
+    .map((each, at) => `${role},10.0.0.${at + 1},${each}\n`)
+    .join('')}`;
+
+function startFrom(text: string, ...ids: string[]) {
+  rmSync('d.json', { force: true });
+  writeFileSync('list.csv', text);
+  return runCli(['edit d.json --start list.csv', ...ids].join(' --apply '));
+}
+
+const savedDesign = () => topologySchema.parse(JSON.parse(readFileSync('d.json', 'utf8')));
+
+const numbered = 'fra-cp-01 fra-cp-02 muc-cp-01 muc-cp-02 ber-cp-01 ber-cp-02';
+
+it.each([
+  ['prod-cp1 prod-cp2 test-cp1', 'prod, test'],
+  ['K8SPRDM1 K8SPRDM2 K8STSTM1', 'prd, tst'],
+  ['cp1 cp2 uat-cp1', 'uat, …'],
+  ['lab-prod-1 lab-prod-2 lab-dev-1', 'prod, dev'],
+  ['prod-1,A prod-2,A prod-3,A qa-1,B qa-2,B qa-3,B', 'prod, qa'],
+  ['shop-cp1 shop-cp2 shop-cp3 erp-cp1 erp-cp2 erp-cp3', 'shop, erp'],
+  ['shop-cp1,A shop-cp2,A shop-cp3,B erp-cp1,A erp-cp2,B erp-cp3,B', 'shop, erp'],
+  ['prod-1 prod-2 prod-3', undefined],
+  [numbered, undefined],
+  ['cp1-a cp2-a cp3-a cp4-b cp5-b cp6-b', undefined],
+  ['dc1-cp,DC1 dc2-cp,DC2 lab-cp,Lab', undefined],
+  ['fra-1,West fra-2,West fra-3,West ber-1,East ber-2,East ber-3,East', undefined],
+])('asks of the masters %s about the clusters %s', async (masters, values) => {
+  const { status, out } = await startFrom(`${listOf(masters)}kube-vip,10.0.0.99,api\n`);
+  expect(status).toBe(0);
+  expect(/“name” \((.*)\)\? If these are separate/.exec(out)?.[1]).toBe(values);
+});
+
+it.each([
+  ['column:name:unused', 0],
+  ['column:name:1', 0],
+  ['column:unused', 0],
+  ['column:name:planet', 2],
+  ['column:other:unused', 2],
+])('answers the unasked %s with the exit code %i', async (id, status) => {
+  expect(await startFrom(listOf(numbered), id)).toMatchObject({ status });
+});
+
+it('makes racks of an unasked part of the names, also in a later edit', async () => {
+  await startFrom(listOf(numbered));
+  await runCli('edit d.json --apply column:name:rack');
+  expect(hostsAsLines(savedDesign())).toContain('fra-cp-02 10.0.0.2 control-plane etcd 02');
+});
+
+it('forgets the name part of a removed host', async () => {
+  await startFrom(listOf(numbered));
+  await runCli('edit d.json --remove ber-cp-02');
+  expect(savedDesign().checks.unknown?.filter(({ cell }) => cell)).toHaveLength(5);
+});
+
+it('takes the answer about a column while the question about names comes first', async () => {
+  const { out } = await startFrom(listOf('prod-1,b1 prod-2,b1 qa-1,b2', 'Box'), 'column:Box:rack');
+  expect(hostsAsLines(savedDesign())).toContain('qa-1 10.0.0.3 control-plane etcd b2');
+  expect(out).toContain('(prod, qa)');
+});
+
+const rke2 = `${listOf('s1 s2 s3', '', 'RKE2 server')}lb,10.0.0.7,lb1\nlb,10.0.0.8,lb2\nvip,10.0.0.9,api\n`;
+
+it.each(['list.csv', 'd.json'])('gives %s the installer of the masters’ role', async (file) => {
+  await startFrom(rke2, 'etcd-placement:masters', '"list:role:RKE2 server=master"');
+  expect((await runCli(`render ${file} --view connections`)).out).toContain('9345');
+  expect(await runCli(`check ${file}`)).toMatchObject({ status: 0 });
+});
+
+it('keeps a chosen installer, and takes none from a name', () => {
+  const design = topology().stacked(3).build();
+  const chosen = { ...design, cluster: { ...design.cluster, installer: 'talos' as const } };
+  expect(designFromPastedHosts(rke2, chosen).cluster.installer).toBe('talos');
+  expect(designFromPastedHosts('name,ip\nk3s-server-1,10.0.0.1').cluster.installer).toBeUndefined();
+});
+
+it.each([
+  ['other-hosts', '', ['external']],
+  ['rke2-sql', 'host,10.0.0.20,db\n', []],
+])('applies etcd-placement:%s although the role set the installer', async (id, row, placements) => {
+  await startFrom(rke2 + row, `etcd-placement:${id}`);
+  expect(savedDesign().etcdClusters.map(({ placement }) => placement)).toEqual(placements);
+});
+
+it('takes the answer about etcd together with another installer', async () => {
+  await startFrom(rke2);
+  const line = 'edit d.json --set cluster.installer=kubeadm --apply etcd-placement:masters';
+  expect(await runCli(line)).toMatchObject({ status: 0 });
+});
+
+it('orders numbered locations by their number, and keeps their IDs', async () => {
+  const text = listOf('cp1,R10 cp2,R2 cp3,R1', 'rack');
+  const imported = await importFiles({ 'list.csv': text });
+  for (const { failureDomains } of [imported.topology, designFromPastedHosts(text)])
+    expect(failureDomains.map(({ id, name }) => `${name} ${id}`)).toEqual([
+      'R1 rack-3',
+      'R2 rack-2',
+      'R10 rack-1',
+    ]);
+});
