@@ -17,7 +17,7 @@ import {
   type RancherMode,
 } from '../distribution-configs/rancher.ts';
 import type { BundleFile } from '../exporter.ts';
-import { canCopy, copyCommand } from './copy-steps.ts';
+import { canCopy, copyScriptCall } from './copy-steps.ts';
 import { finishClusterSteps } from './finish-steps.ts';
 import {
   sshToHost,
@@ -60,7 +60,7 @@ export function plainRancherSteps(
       ? []
       : [stepOnComputer(text, sendFile(founder, `${founder.folder}${source}`, config))];
   const [title] = stepOnComputer(texts.tokens);
-  const tokens = [title, ...makeRancherTokens, copyCommand('--keys')] as const;
+  const tokens = [title, ...makeRancherTokens, copyScriptCall('--keys')] as const;
   const install: ConfigStep[] = [
     [rancherHostAdvice(id, nodes)],
     ...withStepNotes({ ifFails: texts.otherToken }, canCopy(written) ? [tokens] : []),
