@@ -14,6 +14,7 @@ import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import type { ExportContext, Exporter } from '../exporter.ts';
 import { hostChecksPath } from '../host-checks.ts';
 import { copyImagesCommand } from '../shell/copy-images.ts';
+import { sourceFiles } from '../shell/package-source.ts';
 import {
   downloadsOf,
   addOnImages,
@@ -41,6 +42,8 @@ const texts = localizedTexts({
   proof: 'Verified with',
   what: 'Download',
   ownSources: 'the host’s own apt or dnf sources',
+  sourceFile:
+    'On the nodes, put the source of the Kubernetes packages into {apt} or {dnf}, because the plan of an upgrade edits that file.',
   architecture: '{arch} is `amd64` or `arm64`, as the host requires.',
   copy: 'This command copies the images to {registry}, except those of a Helm chart. It needs Internet access, kubeadm {version} and `skopeo`. If the registry requires it, log in first with `skopeo login`.',
 });
@@ -94,6 +97,12 @@ function mirrorPageBlocks(context: ExportContext): BlockPart {
     ),
     downloads.some(({ settings }) => settings.includes('etcdSource')) &&
       message(texts.architecture, { arch: inlineCode('ARCH') }),
+    isKubeadm &&
+      !hasScripts &&
+      message(texts.sourceFile, {
+        apt: inlineCode(sourceFiles.apt),
+        dnf: inlineCode(sourceFiles.dnf),
+      }),
     registry !== undefined && [
       message(texts.copy, { registry: inlineCode(registry), version: tag.slice(1) }),
       shellBlock([copyImagesCommand(registry, tag, addOnImages(topology))]),

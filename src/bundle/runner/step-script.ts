@@ -80,16 +80,19 @@ export function stepScriptFiles(given: StepScript): BundleFile[] {
         item.text,
       ]);
     }
-    return part === 'check'
-      ? hereDocMessageCall('if_it_fails check', messagesShownWhen([item], 'on-failure'))
-      : [];
+    return [];
   };
   const stepPartsToShell = (parts: ScriptParts): string[] =>
     Object.entries(parts).flatMap(([part, items]) => [
       ...(part === 'check'
         ? []
         : hereDocMessageCall(`if_it_fails ${part}`, messagesShownWhen(items, 'on-failure'))),
-      ...items.flatMap((item) => stepItemToShell(item, part)),
+      ...items.flatMap((item, at) => [
+        ...(part === 'check'
+          ? hereDocMessageCall('if_it_fails check', hintsEndingAt(items, at))
+          : []),
+        ...stepItemToShell(item, part),
+      ]),
     ]);
   const listed = [
     ...steps.flatMap(({ number, step, confirm, changes = [], settings = {}, parts }) => [
@@ -182,4 +185,12 @@ function createFunctionCollector() {
 
 function messagesShownWhen(items: readonly StepItem[], when: 'on-failure' | 'at-end'): Message[] {
   return items.flatMap((item) => ('text' in item && item.shown === when ? [item.text] : []));
+}
+
+/** The consecutive failure hints whose last one is `items[at]`. The script prints them together. */
+function hintsEndingAt(items: readonly StepItem[], at: number): Message[] {
+  const isHint = (item?: StepItem) => item && 'text' in item && item.shown === 'on-failure';
+  if (isHint(items[at + 1])) return [];
+  const start = items.findLastIndex((item, place) => place <= at && !isHint(item)) + 1;
+  return messagesShownWhen(items.slice(start, at + 1), 'on-failure');
 }

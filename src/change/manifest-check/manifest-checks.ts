@@ -27,7 +27,7 @@ const texts = localizedTexts({
     'If flags or volumes are listed for the ConfigMap, copy them there from the manifest: run `kubectl -n kube-system edit configmap kubeadm-config`. Below `apiServer`, `controllerManager`, `scheduler` or `etcd.local`, add each flag to `extraArgs` (`name` without the dashes, and `value` in quotes), and each volume to `extraVolumes` (`name`, `hostPath`, `mountPath`, `readOnly`, `pathType`).',
   oldFormat: 'Before Kubernetes {version}, a flag in `extraArgs` has the form `NAME: "VALUE"`.',
   patches:
-    'Fields, variables, volumes of etcd, and values that differ between masters need a patch. On each master, save only these parts of the manifest in a new folder, in a file of the same name, such as `kube-apiserver.yaml`. Keep `spec` and the `name` of the container above them. For a flag, keep the whole `command`. In both designs, enter the folder as `HOST.kubeadm.InitConfiguration.patches.directory`, with the name of each master as HOST, and plan again.',
+    'Fields, variables, volumes of etcd, and values that differ between masters need a patch. On each master, save only these parts of the manifest in a new folder, in a file of the same name, such as `kube-apiserver.yaml`. Keep `spec` and the `name` of the container above them. For a flag, keep the whole `command`, and review it before each upgrade, because kubeadm then cannot change it. For both designs and each master, run `quorate edit FILE --set MASTER.kubeadm.InitConfiguration.patches.directory=FOLDER`, and plan again.',
   image:
     'Do not patch the image of a control plane program, because that would pin its version. Enter its registry as `cluster.imageRegistry` in both designs, and as `imageRepository` in the ConfigMap.',
   giveUp:
@@ -82,14 +82,14 @@ export function planManifestChecks(
     const step = draft.steps[at];
     if (step === undefined) continue;
     const here = at === 0 ? masters : draft.siteOf(step.topology).controlPlanes;
-    const advice = adviceItem(own, here, hasOldKubeadm(start));
+    const advice = adviceItems(own, here, hasOldKubeadm(start));
     const commands = dryRunCommands(own, here);
     // The dry runs end step 1, so `--from 2` skips nothing else. Only PLAN.md has `giveUp`:
     // change.sh sees the list, and prints the half that applies.
     draft.steps[at] =
       at === 0
-        ? { ...step, check: [...step.check, advice, stepText(texts.giveUp), commands] }
-        : { ...step, run: [advice, commands, ...step.run] };
+        ? { ...step, check: [...step.check, ...advice, stepText(texts.giveUp), commands] }
+        : { ...step, run: [...advice, commands, ...step.run] };
   }
   const designs = new Map([
     ['running', draft.installed.running],
@@ -175,24 +175,23 @@ function dryRunCommands(runs: readonly DryRun[], masters: readonly SiteHost[]): 
 }
 
 /** Says where each kind of edit belongs, so that kubeadm keeps it. */
-function adviceItem(
+function adviceItems(
   runs: readonly DryRun[],
   masters: readonly SiteHost[],
   isOld: boolean,
-): PlanItem {
+): PlanItem[] {
   const unpatched = masters.some(({ host }) => patchesFolderOf(host))
     ? runs.find(({ joining }) => joining && !patchesFolderOf(joining.host))?.joining
     : undefined;
   const oldFormat = isOld ? [message(texts.oldFormat, { version: firstReader })] : [];
-  const text = joinWithSpaces(
+  return [
     message(texts.purpose),
     ...(unpatched ? [message(texts.unpatched, { name: unpatched.name })] : []),
     ...(runs.every(readsConfigMap) ? [] : [message(texts.design)]),
-    ...(runs.some(readsConfigMap) ? [message(texts.cluster), ...oldFormat] : []),
+    ...(runs.some(readsConfigMap) ? [joinWithSpaces(texts.cluster, ...oldFormat)] : []),
     message(texts.patches),
     message(texts.image),
-  );
-  return { text, shown: 'on-failure' };
+  ].map((text) => ({ text, shown: 'on-failure' }));
 }
 
 /** The ClusterConfiguration of a design's `init.yaml`. Empty if the design has no such file. */
