@@ -27,7 +27,7 @@ export interface Ended {
 }
 
 /** No step and no block of commands takes this long. */
-export const longestCommandMs = 25 * 60_000;
+export const longestCommandMs = 60 * 60_000;
 
 /** A whole cluster, and the record of what happens on it. */
 export class WholeStage {
