@@ -148,6 +148,20 @@ describe('a node with its own version', () => {
   });
 
   it.each([
+    ['1.36.4', undefined, null],
+    ['1.34.9', undefined, null],
+    ['1.36.4', '1.36.4', ['does not upgrade']],
+    ['1.33.4', undefined, ['does not support']],
+    ['1.33.4', '1.33.4', ['does not support', 'does not upgrade']],
+  ])('says if a worker from %s to %s stays behind the masters', (old, wanted, notes) => {
+    const { plan } = planWithTexts(
+      design('1.36.4', 'host-w1', old),
+      design('1.37.4', 'host-w1', wanted),
+    );
+    expect(JSON.stringify(plan.notes).match(/does not (?:upgrade|support)/g)).toEqual(notes);
+  });
+
+  it.each([
     ['1.37.1', 'host-w2'],
     [undefined, 'host-w1,host-w2'],
   ])('follows the cluster at most once (%s)', (wanted, workers) => {
