@@ -77,6 +77,7 @@ export const playedClusters: readonly PlayedCluster[] = [
   },
   {
     design: 'one-balancer',
+    isEarlier: true,
     release: '1.37.3',
     traits: ['haproxy', 'flannel'],
     plays: [
@@ -89,7 +90,16 @@ export const playedClusters: readonly PlayedCluster[] = [
     isEarlier: true,
     release: '1.32.3',
     traits: ['vip', 'haproxy', 'balancer-on-master', 'flannel'],
-    plays: [['plan-upgrade', 1.5], ['spread'], ['after-plan', 0.7]],
+    plays: [['spread'], ['after-plan', 0.7]],
+  },
+  {
+    design: 'vip-on-masters-older',
+    release: '1.32.3',
+    traits: ['vip', 'haproxy', 'balancer-on-master', 'flannel'],
+    plays: [
+      ['plan-upgrade', 2.4],
+      ['edited-manifests', 2],
+    ],
   },
   {
     design: 'handwritten',
@@ -97,7 +107,7 @@ export const playedClusters: readonly PlayedCluster[] = [
     traits: ['vip', 'haproxy', 'flannel'],
     plays: [
       ['plan-handwritten', 1.1],
-      ['plan-undone', 1],
+      ['plan-undone', 1.1],
     ],
   },
   {
