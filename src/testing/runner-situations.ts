@@ -195,6 +195,12 @@ function withChangeScript(plan: SmallPlan, later: RunnerSituation = {}): RunnerS
 
 const halfway = { stopsHalfway: true } as const;
 const fails = [stepCommands('false')];
+/** A check that fails as `check-manifests.sh` does if kubeadm would drop `flag`. */
+const losesFlag = (flag: string) => [
+  stepCommands(
+    `./on master-1 'echo kubeadm would write manifests; echo flags of kube-apiserver: ${flag}; false'`,
+  ),
+];
 const otherRecord = withHostFile('master-1/etc/quorate/settings', 'setting other 1\n');
 
 export const changeSituations: Readonly<Record<string, RunnerSituation>> = {
@@ -225,6 +231,11 @@ export const changeSituations: Readonly<Record<string, RunnerSituation>> = {
   'step asks': withChangeScript({ asks: true }),
   'task for a person': withChangeScript({ second: { run: [byHand({ en: 'Sign' })] } }, halfway),
   'first look fails': withChangeScript({ first: { check: fails } }, halfway),
+  'edit is lost': withChangeScript({ first: { check: losesFlag('--v') } }, halfway),
+  'encryption is lost': withChangeScript(
+    { first: { check: losesFlag('--encryption-provider-config') } },
+    halfway,
+  ),
   'step fails': withChangeScript({ second: { run: fails } }, halfway),
   'change is gone': withChangeScript(
     { ran: '--to 2' },

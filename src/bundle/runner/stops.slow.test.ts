@@ -74,6 +74,8 @@ other plan followed | 2 overtaken     | 0               | 0             | 2 over
 step asks           | 3 declined      | 3 declined      | 1             | 2 undoOrder
 task for a person   | 3               | 3               | 1             | 2 undoOrder
 first look fails    | 1 goOn          | 0               | 1             | 2 undoOrder
+edit is lost        | 1 goOn          | 0               | 1             | 2 undoOrder
+encryption is lost  | 1 keepEncryption | 0              | 1             | 2 undoOrder
 step fails          | 1 goOn          | 1 goOn          | 1             | 2 undoOrder
 change is gone      | 1 noLonger      | 0               | 1             | 3 otherName
 no rollback         | 0               | 0               | 0             | 3 undoByHand
