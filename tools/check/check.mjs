@@ -9,25 +9,28 @@ import { runQuietly } from './run-step.mjs';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 
+/** @type {string[]} */
+const failed = [];
+
 /**
  * @param {string} script
  * @param {readonly string[]} [args]
  * @param {string} [title]
  */
-async function passes(script, args, title = script) {
+async function runCheck(script, args, title = script) {
   const start = performance.now();
   const { ok, problem, output } = await runQuietly(script, args);
   const seconds = ((performance.now() - start) / 1000).toFixed(1);
   console.log(`${ok ? 'passed' : 'FAILED'}  ${title} (${seconds} s)`);
-  if (!ok) console.log(`${problem ?? ''}\n${output ?? ''}\n`);
-  return ok;
+  if (ok) return;
+  console.log(`${problem ?? ''}\n${output ?? ''}\n`);
+  failed.push(script);
 }
 
 /** Translations can wait until `npm run test:deep`. */
 async function listOpenTranslations() {
   const { ok, output } = await runQuietly('translations');
   if (!ok) console.log(`open    translations\n${output ?? ''}\n`);
-  return true;
 }
 
 /** The files of unit tests that are neither slow nor property tests. */
@@ -41,10 +44,10 @@ async function quickTestFiles() {
 
 const { tests, untested } = testsBeside(changedFiles(ROOT), await quickTestFiles());
 const scripts = ['types', 'lint', 'lint:expressions', 'deps', 'format:check'];
-const results = await Promise.all([
-  tests.length === 0 || passes('test:unit', tests, `test files: ${tests.length}`),
+await Promise.all([
+  tests.length === 0 || runCheck('test:unit', tests, `test files: ${tests.length}`),
   listOpenTranslations(),
-  ...scripts.map((script) => passes(script)),
+  ...scripts.map((script) => runCheck(script)),
 ]);
 if (untested.length > 0) {
   console.log(
@@ -52,4 +55,5 @@ if (untested.length > 0) {
   );
   for (const file of untested) console.log(`- ${file}`);
 }
-process.exitCode = results.every(Boolean) ? 0 : 1;
+console.log(failed.length === 0 ? '\nAll checks passed.' : `\nFailed: ${failed.join(', ')}`);
+process.exitCode = failed.length === 0 ? 0 : 1;

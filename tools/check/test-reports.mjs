@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs';
  * @typedef {object} Tally
  * @property {number} passed
  * @property {readonly string[]} failed The name of each failed test, with its error if known.
+ * @property {readonly string[]} retried The name of each test that passed only at its second try.
  * @property {readonly string[]} notRun A line for each group of tests that did not run.
  * @property {ReadonlyMap<string, number>} fileSeconds
  */
@@ -90,6 +91,8 @@ export function tallyVitest(report, root) {
   let passed = 0;
   /** @type {string[]} */
   const failed = [];
+  /** @type {string[]} */
+  const retried = [];
   /** @type {Skip[]} */
   const skips = [];
   /** @type {Map<string, number>} */
@@ -100,8 +103,11 @@ export function tallyVitest(report, root) {
     const before = failed.length;
     for (const { status, title, ancestorTitles, meta, failureMessages } of file.assertionResults) {
       const path = [shown, ...ancestorTitles.filter(Boolean)];
-      if (status === 'passed') passed += 1;
-      else if (status === 'failed') {
+      if (status === 'passed') {
+        passed += 1;
+        // A test that passes at its second try keeps the errors of the first.
+        if (failureMessages?.length) retried.push([...path, title].join(' › '));
+      } else if (status === 'failed') {
         failed.push([[...path, title].join(' › '), ...errorLines(failureMessages)].join('\n    '));
       } else {
         const reason = meta?.notRun ?? (status === 'todo' ? 'marked as to do' : NO_REASON);
@@ -112,7 +118,7 @@ export function tallyVitest(report, root) {
     // A file that does not even load, or a hook that throws, fails without a failed test.
     if (file.status === 'failed' && failed.length === before) failed.push(shown);
   }
-  return { passed, failed, notRun: lines(skips), fileSeconds };
+  return { passed, failed, retried, notRun: lines(skips), fileSeconds };
 }
 
 /**
@@ -122,6 +128,8 @@ export function tallyVitest(report, root) {
 export function tallyPlaywright(report) {
   let passed = 0;
   const failed = report.errors.map(() => 'an error outside of the tests');
+  /** @type {string[]} */
+  const retried = [];
   /** @type {Skip[]} */
   const skips = [];
   /** @type {Map<string, number>} */
@@ -139,7 +147,7 @@ export function tallyPlaywright(report) {
         for (const { duration } of results) {
           fileSeconds.set(file, (fileSeconds.get(file) ?? 0) + duration / 1000);
         }
-        // Flaky tests passed on the second try. Playwright's own summary lists them.
+        if (status === 'flaky') retried.push([...path, spec.title].join(' › '));
         if (status === 'expected' || status === 'flaky') passed += 1;
         else if (status !== 'skipped') failed.push([...path, spec.title].join(' › '));
         else {
@@ -155,7 +163,7 @@ export function tallyPlaywright(report) {
     for (const inner of suite.suites ?? []) visit(inner, path);
   };
   for (const suite of report.suites) visit(suite, []);
-  return { passed, failed, notRun: lines(skips), fileSeconds };
+  return { passed, failed, retried, notRun: lines(skips), fileSeconds };
 }
 
 /**

@@ -20,7 +20,15 @@ describe('vitest report', () => {
     const tally = tallyVitest({ testResults: [file('failed', results)] }, '/repo');
     const failed = ['e2e/haproxy.test.ts › haproxy › b'];
     const fileSeconds = new Map([['e2e/haproxy.test.ts', 1.5]]);
-    expect(tally).toEqual({ passed: 2, failed, notRun: [], fileSeconds });
+    expect(tally).toEqual({ passed: 2, failed, retried: [], notRun: [], fileSeconds });
+  });
+
+  it('names a test that passed only at its second try', () => {
+    const results = [{ ...result('passed', 'a'), failureMessages: ['Error: no answer'] }];
+    expect(tallyVitest({ testResults: [file('passed', results)] }, '/repo')).toMatchObject({
+      passed: 1,
+      retried: ['e2e/haproxy.test.ts › haproxy › a'],
+    });
   });
 
   it('gives the error of a failed test, and the line of the test', () => {
@@ -74,6 +82,7 @@ describe('Playwright report', () => {
     expect(tally).toEqual({
       passed: 2,
       failed: ['edit.spec.ts › undo › b'],
+      retried: ['edit.spec.ts › undo › c'],
       notRun: [],
       fileSeconds: new Map([['edit.spec.ts', 1.5]]),
     });

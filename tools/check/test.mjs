@@ -25,6 +25,7 @@ const ROOT = path.resolve(import.meta.dirname, '../..');
  * @property {readonly string[]} failed
  * @property {number} seconds
  * @property {readonly string[]} notRun
+ * @property {readonly string[]} [retried]
  * @property {ReadonlyMap<string, number>} [fileSeconds]
  */
 
@@ -65,14 +66,14 @@ async function runStep(step, ran, isBeside) {
     const failed = ['the run ended early'];
     return { title, outcome: 'failed', passed: 0, failed, seconds, notRun };
   }
-  const { passed, notRun, fileSeconds } = tally;
+  const { passed, retried, notRun, fileSeconds } = tally;
   // A run can fail outside its tests, for example by an unhandled error. A run without tests counts
   // as failed.
   const empty = passed === 0 && tally.failed.length === 0 && notRun.length === 0;
   const outside = tally.failed.length === 0 && (!ok || empty);
   const failed = outside ? ['an error outside of the tests'] : tally.failed;
   const outcome = failed.length > 0 ? 'failed' : 'passed';
-  return { title, outcome, passed, failed, seconds, notRun, fileSeconds };
+  return { title, outcome, passed, failed, seconds, retried, notRun, fileSeconds };
 }
 
 /** @param {readonly (readonly string[])[]} rows */
@@ -118,6 +119,10 @@ function report(results, total) {
   );
   if (failures.length > 0) console.log('\nFailed:');
   for (const line of failures) console.log(`- ${line}`);
+
+  const retried = results.flatMap((result) => result.retried ?? []);
+  if (retried.length > 0) console.log('\nPassed only at the second try:');
+  for (const line of retried) console.log(`- ${line}`);
 
   const notRun = results.flatMap((result) => result.notRun);
   writeFileSync(path.join(RESULTS, 'not-run.txt'), notRun.map((line) => `${line}\n`).join(''));
