@@ -55,5 +55,5 @@ if (untested.length > 0) {
   );
   for (const file of untested) console.log(`- ${file}`);
 }
-console.log(failed.length === 0 ? '\nAll checks passed.' : `\nFailed: ${failed.join(', ')}`);
+if (failed.length > 0) console.log(`\nFailed: ${failed.join(', ')}`);
 process.exitCode = failed.length === 0 ? 0 : 1;
