@@ -1,10 +1,11 @@
 import { ipFamily, parseCidr } from '../../model/network/ip.ts';
+import { memoizeByText } from '../../model/utils/memoize.ts';
 
 /**
  * Splits a cell with several addresses. The prefix length or the network mask of a host address is
  * removed, as in `10.0.0.1/24` and `10.0.0.1 255.255.255.0`.
  */
-export function addressesInCell(cell: string): string[] {
+export const addressesInCell = memoizeByText((cell): readonly string[] => {
   const parts = cell
     // NFKC converts the full-width digits and dots of Chinese keyboards to ASCII.
     .normalize('NFKC')
@@ -20,7 +21,7 @@ export function addressesInCell(cell: string): string[] {
     return pair.every((each) => ipFamily(each) !== undefined) ? pair : part;
   });
   return plain.length > 1 ? plain.filter((part) => !isNetmask(part)) : plain;
-}
+});
 
 function isNetmask(text: string): boolean {
   return /^255(?:\.(?:255|254|252|248|240|224|192|128|0)){3}$/.test(text);
