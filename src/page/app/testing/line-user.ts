@@ -16,6 +16,7 @@ import { paletteKind, paletteItems, type DropPlace } from '../../store/place-ite
 import { createSessionStore, type PaletteItem } from '../../store/session-store.ts';
 import { isUnfinished } from '../../../design/graph/sketch.ts';
 import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
+import { recommendedLoadBalancing } from '../../../verdict/advice/recommended-load-balancing.ts';
 import type { Fix } from '../../../verdict/diagnostics/diagnostic.ts';
 
 /** A palette entry, and which of the design's hosts and locations it is dropped on. */
@@ -116,8 +117,13 @@ export class LineUser {
   /** The edits among which the user can choose now, the usual one first. */
   get edits(): readonly Pick<Fix, 'label' | 'commands'>[] {
     const { buttons } = this;
-    if (buttons.are === 'front')
-      return loadBalancingChoices(this.index).filter((each) => each.isRecommended);
+    if (buttons.are === 'front') {
+      const usual = recommendedLoadBalancing(this.index);
+      const kinds = usual === undefined ? [] : [usual];
+      return loadBalancingChoices(this.index, undefined, kinds).filter(
+        (each) => each.isRecommended,
+      );
+    }
     const { acceptance, otherRepairs: [other] = [] } = this.assessment;
     if (buttons.are === 'problems' && acceptance && !other) return [acceptance];
     return buttons.are === 'remedy'
