@@ -125,7 +125,9 @@ export function commentLines(text: string, prefix: string): string[] {
     if (body !== '') lines.push(`${prefix} ${body.endsWith('\\') ? `${body}.` : body}`);
     [line, width] = ['', 0];
   };
-  for (const word of plainText(text).split(' ')) {
+  const plain = plainText(text);
+  // Most comments fit into one line, and need no splitting.
+  for (const word of plain.length <= COMMENT_WIDTH ? [plain] : plain.split(' ')) {
     const length = /[^ -~]/.test(word) ? [...word].length : word.length;
     if (width > 0 && width + 1 + length > COMMENT_WIDTH) flush();
     if (width > 0) add(' ', 1);

@@ -1,4 +1,4 @@
-import { parseAllDocuments } from 'yaml';
+import { parseDocument } from 'yaml';
 import { etcdEnvPath, etcdUnitPath } from '../../bundle/etcd/etcd.ts';
 import { kubeVipFile } from '../../bundle/kubernetes/kube-vip.ts';
 import { initPath } from '../../bundle/kubernetes/kubeadm.ts';
@@ -52,14 +52,18 @@ function omitNonPodFields(fields: object = {}): Record<string, object | undefine
   return Object.fromEntries(Object.entries(fields).filter(([key]) => !notInPods.has(key)));
 }
 
-/**
- * Parses the ClusterConfiguration in a host's `init.yaml`. Undefined if the host is not a master.
- */
-export const clusterConfigurationIn = memoizeWeak((files: FileTexts): object | undefined =>
-  parseAllDocuments(files[initPath] ?? '')
-    .find((each) => each.get('kind') === 'ClusterConfiguration')
-    ?.toJS(),
-);
+/** The ClusterConfiguration in a host's `init.yaml`. Undefined if the host is not a master. */
+export function clusterConfigurationTextIn(files: FileTexts): string | undefined {
+  return files[initPath]
+    ?.split(/^---\n/m)
+    .find((text) => /^kind: ClusterConfiguration$/m.test(text));
+}
+
+/** Parses {@link clusterConfigurationTextIn}. */
+export const clusterConfigurationIn = memoizeWeak((files: FileTexts): object | undefined => {
+  const text = clusterConfigurationTextIn(files);
+  return text === undefined ? undefined : parseDocument(text).toJS();
+});
 
 /**
  * Returns the settings in a host's `init.yaml` whose change needs a restart of the control plane.

@@ -1,5 +1,4 @@
 import type { BundleFile } from '../../bundle/exporter.ts';
-import { initPath } from '../../bundle/kubernetes/kubeadm.ts';
 import { patchesFolderOf } from '../../bundle/kubernetes/with-kept-fields.ts';
 import { linesAfterShebang } from '../../bundle/runner/runner-files.ts';
 import { pipeStdinToEachHost, tryEachCommand } from '../../bundle/shell/remote.ts';
@@ -13,6 +12,7 @@ import { command, hereDocument, script } from '../../format/shell.ts';
 import type { ChangePlan, PlanItem } from '../change-plan.ts';
 import type { KubeadmUpload, PlanDraft } from '../plan-draft.ts';
 import { filesOfHost } from '../compare/host-files.ts';
+import { clusterConfigurationTextIn } from '../compare/program-settings.ts';
 import { livingMasters } from '../cluster-state/living-hosts.ts';
 import { keepsSettingsTest } from '../steps/kubeadm-upload.ts';
 import { withRunningVersions } from '../designs/running-versions.ts';
@@ -196,9 +196,10 @@ function adviceItems(
 
 /** The ClusterConfiguration of a design's `init.yaml`. Empty if the design has no such file. */
 function clusterConfigurationText(draft: PlanDraft, design: Topology): string {
-  const documents = draft
+  const [text = ''] = draft
     .siteOf(design)
-    .controlPlanes.flatMap(({ host }) => filesOfHost(design, host.id)[initPath] ?? [])
-    .flatMap((text) => text.split(/^---\n/m));
-  return documents.find((text) => /^kind: ClusterConfiguration$/m.test(text)) ?? '';
+    .controlPlanes.flatMap(
+      ({ host }) => clusterConfigurationTextIn(filesOfHost(design, host.id)) ?? [],
+    );
+  return text;
 }
