@@ -2,6 +2,7 @@ import { expect, onTestFinished } from 'vitest';
 import type { Topology } from '../design/model/topology.ts';
 import { withAddressesByName } from './planned.ts';
 import { simulatedHosts } from './simulated-hosts.ts';
+import { saveState } from './simulated-state.ts';
 import { topology } from './topology-builder.ts';
 
 export type SimulatedHosts = ReturnType<typeof simulatedHosts>;
@@ -36,9 +37,17 @@ export function expectExitStatus(status: number, ran: ReturnType<SimulatedHosts[
   return ran.said;
 }
 
+const installations = new Map<string, ReturnType<typeof saveState>>();
+
+/** Simulated hosts after `setup.sh`. It runs once for each design, and later tests get a copy. */
 export function installedHosts(design: Topology): SimulatedHosts {
   const hosts = hostsWithHarmCheck(design);
-  expectExitStatus(0, hosts.setup());
+  const key = JSON.stringify(design);
+  const copyTo = installations.get(key);
+  if (copyTo === undefined) {
+    expectExitStatus(0, hosts.setup());
+    installations.set(key, saveState(hosts));
+  } else copyTo(hosts);
   return hosts;
 }
 

@@ -36,12 +36,15 @@ run_kubeadm() {
     note node && note "$2" && : >"$cluster/node.$host" && put "var/log/kubeadm-$1.log" "$3"
     if has breaks; then rm "$here/breaks"; exit 255; fi
 }
-# Programs are found by their names, and files are in the folder of the host.
+# $(localise COMMAND): programs are found by their names, and files are in the folder of the host.
+# It starts only one process, because an installation calls it hundreds of times.
 localise() {
-    sed -E -e 's#\. /etc/(profile\.d/etcdctl\.sh|http-proxy\.env)#:#g' -e 's# PATH=[^;]*;##' \
+    exec sed -E -e 's#\. /etc/(profile\.d/etcdctl\.sh|http-proxy\.env)#:#g' -e 's# PATH=[^;]*;##' \
         -e 's#(/usr/local/s?bin|(sh )?/etc/kubernetes/kubeadm)/([a-z-]+\.sh|etcdctl)#\3#g' \
         -e 's#\./[^ ]*/install\.sh#install.sh#g' -e 's#sh -s#script#' \
-        -e "s#(^|[ <>=\"'(;])/(etc|var|root|run|tmp|proc)/#\\1$here/\\2/#g"
+        -e "s#(^|[ <>=\"'(;])/(etc|var|root|run|tmp|proc)/#\\1$here/\\2/#g" <<EOF
+$1
+EOF
 }
 find_host() { read -r host <"$HOSTS/addresses/$1" && here=$HOSTS/$host && export host || exit 255; }
 
@@ -50,7 +53,7 @@ case $self in
         while [ $# -gt 2 ]; do shift; done
         find_host "${1##*@}"
         ! has off || { echo 'No route to host' >&2; exit 255; }
-        command=$(printf '%s\n' "$2" | localise)
+        command=$(localise "$2")
         cd "$here" || exit
         [ -n "${CALLS:-}" ] || exec sh -c "$command"
         # The operator's machine loses the network during its last call, which the host still finishes.
@@ -75,7 +78,7 @@ case $self in
     script)
         text=$(cat)
         case $text in
-            *'what the host is.'* | *'for setup.sh --reset'*) cluster=$given exec sh -c "$(printf '%s\n' "$text" | localise)" ;;
+            *'what the host is.'* | *'for setup.sh --reset'*) cluster=$given exec sh -c "$(localise "$text")" ;;
             # The file “dry-run-CONFIG” has the complaint of check-manifests.sh.
             *check_manifests*) ! has "dry-run-$1" || { cat "$here/dry-run-$1" >&2; exit 1; } ;;
             *'usage: spread-dns.sh'*) is_answered && if [ "${2:-}" = --check ]; then [ -e "$cluster/spread" ]; else : >"$cluster/spread"; fi ;;

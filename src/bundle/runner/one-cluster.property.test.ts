@@ -4,6 +4,7 @@ import type { SiteHost } from '../../design/site/site.ts';
 import {
   shopDesign,
   hostsWithHarmCheck,
+  installedHosts,
   type SimulatedHosts,
 } from '../../testing/simulated-cluster.ts';
 
@@ -61,14 +62,19 @@ const reached = { finished: 0, stopped: 0, interrupted: 0 };
 // Each generated sequence of runs takes seconds, so each is a separate test with its own time
 // limit.
 it.each(fc.sample(stories))('ends with one cluster or with the cause: %j', (story) => {
-  const hosts = hostsWithHarmCheck(shopDesign(story.external ? 2 : 3, 1, story.external));
+  const design = shopDesign(story.external ? 2 : 3, 1, story.external);
+  // The first run has no flag. Without an interruption, it is the same installation in every story.
+  const isInstalled = story.starts[0]?.calls === undefined;
+  const hosts = isInstalled ? installedHosts(design) : hostsWithHarmCheck(design);
   const names = hosts.site.hosts.map(({ name }) => name);
   for (const [at, { flag: chosen, step, calls, wiped }] of story.starts.entries()) {
     const flag = at === 0 ? '' : chosen;
     const number = /from|to|undo/.test(flag) ? String(step % hosts.steps.length) : '';
     const input = /undo|reset|adopt/.test(flag) ? 'shop\n' : 'yes\nyes\n';
-    const { said } = hosts.setup([flag, number].filter(Boolean), { input, calls });
-    if (said.includes('The login as root fails')) reached.interrupted += 1;
+    if (at > 0 || !isInstalled) {
+      const { said } = hosts.setup([flag, number].filter(Boolean), { input, calls });
+      if (said.includes('The login as root fails')) reached.interrupted += 1;
+    }
     for (const each of wiped) hosts.wipe(names[each % names.length] ?? '');
   }
   const obstacle = expectedStopReason(hosts);

@@ -1,4 +1,4 @@
-import { cpSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import {
@@ -13,6 +13,7 @@ import {
   type SimulatedHosts,
 } from '../../testing/simulated-cluster.ts';
 import { simulatedHosts } from '../../testing/simulated-hosts.ts';
+import { saveState } from '../../testing/simulated-state.ts';
 import { runnerParts, runnerScriptLines } from './runner-files.ts';
 
 /**
@@ -102,19 +103,6 @@ const tracedRunner = [...new Set(Object.values(runnerParts).flat())]
     return { name, content: [trace, ...lines].join('\n') };
   });
 
-/** Saves the hosts and the bundle under a name. Returns a function that restores them. */
-function saveState({ folder }: SimulatedHosts, name: string): () => void {
-  const copyState = (from: string, to: string): void => {
-    for (const part of ['hosts', 'bundle']) {
-      const target = path.join(folder, '..', to, part);
-      rmSync(target, { recursive: true, force: true });
-      cpSync(path.join(folder, '..', from, part), target, { recursive: true });
-    }
-  };
-  copyState('.', name);
-  return () => copyState(name, '.');
-}
-
 const started = new Map<RunnerSituation['start'], { hosts: SimulatedHosts; restore: () => void }>();
 afterAll(() => {
   for (const { hosts } of started.values()) hosts.remove();
@@ -130,7 +118,7 @@ function simulatedHostsInState(start: RunnerSituation['start']): SimulatedHosts 
   if (known !== undefined) return known.hosts;
   const hosts = simulatedHosts(start === 'external' ? shopDesign(1, 1, true) : shopDesign(2, 1));
   if (start !== 'bare') expectExitStatus(0, hosts.setup());
-  started.set(start, { hosts, restore: saveState(hosts, 'start') });
+  started.set(start, { hosts, restore: saveState(hosts) });
   return hosts;
 }
 
@@ -144,7 +132,7 @@ function scriptOutcomesOf(
   arrange?.(hosts);
   for (const { name, content } of tracedRunner)
     writeFileSync(path.join(hosts.folder, `runner/${name}.sh`), content);
-  const restore = saveState(hosts, 'arranged');
+  const restore = saveState(hosts);
   const allFiles = () => hosts.site.hosts.flatMap(({ name }) => hosts.filesOn(name));
   const before = allFiles().join();
   return modes.map((mode) => {

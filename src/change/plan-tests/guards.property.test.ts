@@ -40,38 +40,40 @@ it('begins no plan with an outdated design, a lost host that runs, or a foreign 
       hosts.happen('cluster/dns');
       expectExitStatus(0, hosts.setup());
       hosts.exportDesign(design(2));
-      const start = (from: number, to: number, dead: string[] = []) => {
-        const plan = checkedPlan(design(from), design(to), { dead });
-        hosts.unpack('plan', planBundle(plan, { from: 'a', to: 'b' }, 'en'));
+      const planFiles = (from: number, to: number, dead: string[] = []) =>
+        planBundle(checkedPlan(design(from), design(to), { dead }), { from: 'a', to: 'b' }, 'en');
+      const addWorker = planFiles(1, 2);
+      const start = (files: typeof addWorker) => {
+        hosts.unpack('plan', files);
         return hosts.run('sh plan/change.sh', { input: 'yes\n' });
       };
-      expect(expectExitStatus(3, start(2, 3))).toMatch(/^This plan does not start from/);
-      expect(expectExitStatus(1, start(1, 1, ['host-lb2']))).toContain('they still run');
+      expect(expectExitStatus(3, start(planFiles(2, 3)))).toMatch(/^This plan does not start from/);
+      expect(expectExitStatus(1, start(planFiles(1, 1, ['host-lb2'])))).toContain('they still run');
 
       hosts.happen(`worker-2/${shape.data}`);
       const before = hosts.filesOn('worker-2');
-      expect(expectExitStatus(3, start(1, 2))).toContain('belong to another cluster');
+      expect(expectExitStatus(3, start(addWorker))).toContain('belong to another cluster');
       expect(hosts.filesOn('worker-2')).toEqual(before);
 
       // Marks the host as part of another cluster with the same name, which the script must also
       // detect.
       hosts.happen('worker-2/etc/quorate/cluster', 'shop\n');
-      expect(expectExitStatus(3, start(1, 2))).toContain('belong to another cluster');
+      expect(expectExitStatus(3, start(addWorker))).toContain('belong to another cluster');
       hosts.forget('worker-2/etc/quorate');
 
       // The host responds only after the plan has begun.
       hosts.happen('worker-2/off');
-      expectExitStatus(1, start(1, 2));
+      expectExitStatus(1, start(addWorker));
       hosts.forget('worker-2/off');
-      expect(expectExitStatus(3, start(1, 2))).toContain('belong to another cluster');
+      expect(expectExitStatus(3, start(addWorker))).toContain('belong to another cluster');
       expect(hosts.filesOn('worker-2')).toEqual(before);
 
       hosts.wipe('worker-2');
-      expectExitStatus(0, start(1, 2));
+      expectExitStatus(0, start(addWorker));
       // Simulates a host that an unfinished plan has joined: its marker has the cluster's name, but
       // not yet the masters.
       hosts.forget('worker-2/etc/quorate/masters');
-      expectExitStatus(0, start(1, 2));
+      expectExitStatus(0, start(addWorker));
     }),
     {
       numRuns: 4,
