@@ -35,3 +35,12 @@ export function testsBeside(changed, testFiles) {
   const tested = new Set(tests.map((file) => path.dirname(file)));
   return { tests, untested: changed.filter((file) => !tested.has(path.dirname(file))) };
 }
+
+/**
+ * Whether a file has slow or property tests, which `npm run check` leaves out.
+ *
+ * @param {string} file
+ */
+export function isLongTest(file) {
+  return /\.(?:slow|property)\.test\.tsx?$/.test(file);
+}

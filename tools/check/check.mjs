@@ -4,7 +4,7 @@
  */
 import path from 'node:path';
 import { createVitest } from 'vitest/node';
-import { changedFiles, testsBeside } from './changed-files.mjs';
+import { changedFiles, isLongTest, testsBeside } from './changed-files.mjs';
 import { runQuietly } from './run-step.mjs';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
@@ -35,11 +35,13 @@ async function listOpenTranslations() {
 
 /** The files of unit tests that are neither slow nor property tests. */
 async function quickTestFiles() {
-  const options = { root: ROOT, project: ['unit', 'unit-other'], watch: false };
+  const options = { root: ROOT, project: ['unit', 'unit-deep'], watch: false };
   const vitest = await createVitest('test', options);
   const files = await vitest.globTestSpecifications();
   await vitest.close();
-  return files.map(({ moduleId }) => path.relative(ROOT, moduleId).replaceAll(path.sep, '/'));
+  return files
+    .map(({ moduleId }) => path.relative(ROOT, moduleId).replaceAll(path.sep, '/'))
+    .filter((file) => !isLongTest(file));
 }
 
 const { tests, untested } = testsBeside(changedFiles(ROOT), await quickTestFiles());
