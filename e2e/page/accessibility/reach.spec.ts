@@ -133,7 +133,7 @@ for (const { name, viewport, by } of sizes) {
       for (const id of dialogIds) {
         await test.step(id, async () => {
           await dialogs[id](designer);
-          await expect(page.getByRole('dialog')).toBeVisible();
+          await page.getByRole('dialog').waitFor();
           await expect(page.getByRole('dialog').locator('[aria-busy=true]')).toHaveCount(0);
           expect.soft(await unreachableElements(page, by), id).toEqual([]);
           await page.keyboard.press('Escape');

@@ -1,4 +1,4 @@
-import { expect, type Locator, type Page } from '@playwright/test';
+import { type Locator, type Page } from '@playwright/test';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { startingWith } from '../labels.ts';
 
@@ -14,7 +14,7 @@ export class AnalysisDriver {
 
   /** Waits for the causes, and unfolds the assumptions. */
   async unfold(): Promise<void> {
-    await expect(this.causes).toBeVisible();
+    await this.causes.waitFor();
     await this.root.locator('summary').first().click();
   }
 

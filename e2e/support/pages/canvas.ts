@@ -57,7 +57,7 @@ export class CanvasDriver {
 
   /** Waits for the canvas, which is loaded after the start page. */
   async arrived(): Promise<void> {
-    await expect(this.root.locator('.react-flow__pane')).toBeAttached();
+    await this.root.locator('.react-flow__pane').waitFor({ state: 'attached' });
   }
 
   paletteEntry(kind: DroppedKind | 'note'): Locator {
@@ -118,7 +118,7 @@ export class CanvasDriver {
     await this.paletteEntry(entry).hover();
     await mouse.down();
     await mouse.move(x, y, { steps: 4 });
-    await expect(this.inHand).toBeVisible();
+    await this.inHand.waitFor();
   }
 
   /** Drops a palette entry on the header of a host. */

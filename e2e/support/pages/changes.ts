@@ -38,7 +38,7 @@ export class ChangesDriver {
   }
 
   async #settled(): Promise<void> {
-    await expect(this.root).toBeVisible();
+    await this.root.waitFor();
     await expect(this.root.locator('[aria-busy=true]')).toHaveCount(0);
   }
 

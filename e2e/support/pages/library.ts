@@ -1,4 +1,4 @@
-import { expect, type Locator, type Page } from '@playwright/test';
+import { type Locator, type Page } from '@playwright/test';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { namedBy, type Data, type KeyIn } from '../labels.ts';
 
@@ -20,7 +20,7 @@ export class LibraryDriver {
 
   async open(): Promise<void> {
     await this.#page.locator('[data-action=show-library]').click();
-    await expect(this.root.locator(':focus')).toBeVisible();
+    await this.root.locator(':focus').waitFor();
   }
 
   row(name: string): Locator {

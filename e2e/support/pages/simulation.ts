@@ -29,7 +29,7 @@ export class SimulationDriver {
   /** Starts a simulation with the button beside the verdict. */
   async begin(): Promise<void> {
     await this.#page.getByRole('button', namedBy('verdict:whatIf')).click();
-    await expect(this.strip).toBeVisible();
+    await this.strip.waitFor();
   }
 
   async leave(): Promise<void> {
@@ -79,7 +79,7 @@ export class SimulationDriver {
   async openSaved(): Promise<Locator> {
     await this.press('open');
     const dialog = this.#page.getByRole('dialog', namedBy('simulation:open'));
-    await expect(dialog).toBeVisible();
+    await dialog.waitFor();
     return dialog;
   }
 }
