@@ -66,6 +66,7 @@ const WALKS = [
     await enter(page, /Interface of lb-1|lb-1.*网卡/, 'ens192');
     await enter(page, label('DNS name of the API'), 'k8s.corp.example');
     await enter(page, label('Backups go to'), 's3://backup/prod');
+    await click(page, label('Keep the suggestions'));
     await press(page, 'show-problems');
     await click(page, /^(?:Yes|能)$/);
     await press(page, 'show-files');

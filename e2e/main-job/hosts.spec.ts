@@ -1,4 +1,5 @@
 import { testIds } from '../../src/page/ui/test-ids.ts';
+import { neutralSketch } from '../../src/testing/sketch.ts';
 import { expectAccessible } from '../support/expect-accessible.ts';
 import { expect, test } from '../support/fixtures.ts';
 import { label, namedBy } from '../support/labels.ts';
@@ -23,7 +24,40 @@ test('a template becomes real with a network and the keyboard', async ({ unopene
   await expect(designer.hostsCell('Interface of lb-2')).toHaveValue('ens192');
   await expect(designer.hostsCell('DNS name of the API')).toBeFocused();
   await keyboard.type('k8s.shop.internal\nbackup.shop.internal\n');
+  await expect(hosts.getByRole('button', namedBy('hosts:keep'))).toBeFocused();
+  await keyboard.press('Enter');
   await expect(hosts).toContainText(label('hosts:footer.done'));
   await expect(page.getByTestId(testIds.toFill)).toHaveCount(0);
   await expect(hosts.getByRole('button', namedBy('app:actions.download-bundle'))).toBeFocused();
+});
+
+test('names and addresses follow the first ones, and are a draft until they are kept', async ({
+  designer,
+}) => {
+  const { page, canvas } = designer;
+  const { keyboard } = page;
+  const hosts = designer.panel('hosts');
+  const design = neutralSketch('rack', ['rack-1', 'rack-2', 'rack-3']);
+  design.cluster.endpoint = 'k8s.shop.lan';
+  for (const cluster of design.etcdClusters) cluster.backupTarget = 'backup.shop.lan';
+  await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design) });
+  await designer.openPanel('hosts');
+  await designer.hostsCell('Cluster name').click();
+  for (const text of ['prod', 'r11', 'ams-cp01', 'ams-wk01', '10.40.8.21'])
+    await keyboard.type(`${text}\n`);
+  await expect(designer.hostsCell('Address of ams-wk01')).toBeFocused();
+  await expect(designer.hostsCell('Address of ams-cp03')).toHaveValue('10.40.8.23');
+  await expect(canvas.root.locator('[data-example]', { hasText: /^r13$/ })).toBeVisible();
+  await expect(canvas.root.locator('[data-example][title="ams-cp03"]')).toBeVisible();
+  await expectAccessible(designer, 'suggestions', '[data-panel=hosts]');
+
+  await keyboard.press('ControlOrMeta+z');
+  await expect(designer.hostsCell('Address of ams-cp03')).toHaveValue('');
+  await keyboard.press('ControlOrMeta+Shift+z');
+  await expect(hosts.getByRole('button', namedBy('hosts:footer.draft'))).toBeVisible();
+  await keyboard.press('Enter');
+  await expect(hosts.getByRole('button', namedBy('hosts:keep'))).toBeFocused();
+  await keyboard.press('Enter');
+  await expect(hosts.locator('[data-mark=example]')).toHaveCount(0);
+  await expect(page.getByTestId(testIds.toFill)).toHaveCount(0);
 });

@@ -16,10 +16,10 @@ import { indexTopology, type TopologyIndex } from '../design/graph/topology-inde
 import { virtualIps } from '../design/graph/virtual-ips.ts';
 import {
   exampleDomain,
-  isExample,
   withExampleValues,
+  withoutEmptyExampleSubnets,
 } from '../design/model/checks/example-values.ts';
-import { cidrContains, ipFamily, nthAddress, parseCidr } from '../design/model/network/ip.ts';
+import { ipFamily, nthAddress, parseCidr } from '../design/model/network/ip.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 import {
@@ -206,23 +206,4 @@ function ownerOfApiAddress(
   const [address, target] = [apiAddressOf(indexWithoutAssumptions(index)), endpointTargetOf(index)];
   if (address === undefined || target === undefined) return undefined;
   return [index.components.get(target.id)?.host ?? target.id, address];
-}
-
-/**
- * Removes example subnets that contain no host, so that no firewall rule allows them. A
- * template's subnet is left over when its hosts get real addresses. A stretched one stays without
- * its addresses, because it says that a VIP can move between the zones.
- */
-function withoutEmptyExampleSubnets(topology: Topology): Topology {
-  const { network, hosts } = topology;
-  const isLeftOver = ({ cidr }: { readonly cidr: string }): boolean =>
-    cidr !== '' &&
-    isExample(topology, cidr) &&
-    !hosts.some(({ addresses }) => addresses.some((each) => cidrContains(cidr, each)));
-  if (!network.hostSubnets.some(isLeftOver)) return topology;
-  const hostSubnets = network.hostSubnets.flatMap((each) => {
-    if (!isLeftOver(each)) return [each];
-    return each.stretched ? [{ ...each, cidr: '' }] : [];
-  });
-  return { ...topology, network: { ...network, hostSubnets } };
 }

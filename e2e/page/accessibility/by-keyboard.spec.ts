@@ -120,6 +120,8 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     await keyboard.type('10.0.0.0/24\n');
     await expect(designer.hostsCell('Interface of lb-1')).toBeFocused();
     await keyboard.type('ens192\n');
+    await expect(page.getByRole('button', { name: label('hosts:keep') })).toBeFocused();
+    await press('Enter');
     await expect(page.getByText(label('hosts:footer.done'))).toBeVisible();
     await press('Control+Shift+F6');
     await expect(canvas.root.locator('.react-flow__node:focus')).toBeVisible();

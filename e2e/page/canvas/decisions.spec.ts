@@ -59,7 +59,7 @@ test('the focus returns to the word after a choice in its dialog', async ({
   await expect(designer.canvas.decisions.filter({ hasText: 'kube-vip' })).toBeFocused();
 });
 
-test('the view returns after a preview, and a toast above the drawing offers names', async ({
+test('the view returns after a preview, and the name of a zone continues', async ({
   unopened: designer,
   page,
 }) => {
@@ -76,9 +76,5 @@ test('the view returns after a preview, and a toast above the drawing offers nam
   await canvas.press('fit-view');
   await canvas.zoom();
   await canvas.rename(zone, 'eu-central-1a');
-  const toast = designer.toast('Also rename zone-b to eu-central-1b?');
-  const { y, height } = (await toast.boundingBox())!;
-  expect(y + height).toBeLessThan((await canvas.shapes('vip').boundingBox())!.y);
-  await toast.getByRole('button', { name: 'Rename 1 more' }).click();
   await expect(canvas.shape('zone', 'eu-central-1b')).toBeVisible();
 });

@@ -40,10 +40,5 @@ test('a finished design moves to another network, and its addresses lead to thei
 
   await designer.hostsCell('Name of master-1').fill('cp-1');
   await keyboard.press('Enter');
-  const offer = designer.toasts.getByRole('button', { name: 'Rename 2 more' });
-  await expect(offer).toBeVisible();
-  await designer.hostsCell('Address of cp-1').fill('10.0.0.51');
-  await keyboard.press('Enter');
-  await offer.click();
   await expect(designer.hostsCell('Name of cp-3')).toBeVisible();
 });

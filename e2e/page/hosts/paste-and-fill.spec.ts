@@ -101,6 +101,7 @@ test('a thousand hosts get their addresses, and only the rows in view are drawn'
   await expect(hosts.getByRole('rowheader', { name: /\D51\d$/ }).first()).toBeAttached();
   await designer.hostsCell('Network').click();
   await page.keyboard.type('10.20.0.0/16\n');
+  await hosts.getByRole('button', namedBy('hosts:keep')).click();
   await expect(hosts).toContainText(label('hosts:footer.done'));
 });
 
@@ -140,6 +141,7 @@ test('the line leads on after IPv6 addresses, and to the cell of a duplicate', a
   await designer.openPanel('hosts');
   await designer.hostsCell('Network').click();
   await page.keyboard.type('fd00:20::/64\n');
+  await hosts.getByRole('button', namedBy('hosts:keep')).click();
   await expect(verdict.sentence).toContainText('master-1, master-2, master-3');
   await verdict.root.getByRole('button', { name: 'Use IPv6 for pods and services' }).click();
   await expect(verdict.sentence).toContainText('Survives');

@@ -68,6 +68,7 @@ const ways: Readonly<Record<CommandType, RequestedChanges | string>> = {
   'add-note': { do: ['note on=lb-1 text=On loan'] },
   'update-note': { do: ['note on=lb-1 text=A'], set: { 'lb-1.note': 'B' } },
   'remove-note': { do: ['note on=lb-1 text=A'], set: { 'lb-1.note': '' } },
+  suggest: 'Only the page suggests values. A script states them.',
   'set-layout': 'Places on the canvas mean nothing to the cluster.',
   paste: 'It needs a clipboard.',
   'restore-version': 'The versions of a file are in git.',

@@ -39,3 +39,15 @@ export class EditRefusal extends Error {
 export function refuseCommand(text: Localized, data?: MessageData): never {
   throw new EditRefusal(message(text, data));
 }
+
+/** Calls `plan`, and returns its result or the reason of its `EditRefusal`. */
+export function tryPlan<T>(
+  plan: () => T,
+): { plan: T; refusal?: undefined } | { plan?: undefined; refusal: Message } {
+  try {
+    return { plan: plan() };
+  } catch (error) {
+    if (error instanceof EditRefusal) return { refusal: error.reason };
+    throw error;
+  }
+}

@@ -5,6 +5,7 @@ import { growLayer } from '../../design/commands/layers/grow.ts';
 import { planCopy } from '../../design/commands/parts/plan-paste.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { isExample } from '../../design/model/checks/example-values.ts';
+import { hasSuggestedName } from '../../design/model/checks/suggested-names.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { planPaletteDrop } from './plan-palette-drop.ts';
@@ -45,6 +46,20 @@ const sites = designOf(
   'muc-wk-01 10.20.2.51 muc',
   'ber-wk-01 10.20.3.51 ber',
 );
+const cities = designOf(
+  'fra-cp1 10.20.1.11 Frankfurt',
+  'muc-cp1 10.20.2.11 Munich',
+  'ber-cp1 10.20.3.11 Berlin',
+  'fra-wk1 10.20.1.51 Frankfurt',
+  'muc-wk1 10.20.2.51 Munich',
+);
+const suffixed = designOf(
+  'cp1-k8s 10.0.0.11 Frankfurt',
+  'cp2-k8s 10.0.0.12 Munich',
+  'cp3-k8s 10.0.0.13 Berlin',
+  'wk-a.example.com 10.0.0.21 Frankfurt',
+  'wk-b.example.com 10.0.0.22 Munich',
+);
 const racks = designOf(
   'cp01.lan 10.50.0.21 r1',
   'cp02.lan 10.50.0.22 r2',
@@ -57,6 +72,9 @@ describe.each([
   [halls, 'worker', 'a', 'rke-a4 172.16.8.34'],
   [sites, 'worker', 'fra', 'fra-wk-02 10.20.1.52'],
   [sites, 'control-plane', 'muc', 'muc-cp-02 10.20.2.12'],
+  [cities, 'control-plane', 'Frankfurt', 'fra-cp2 10.20.1.12'],
+  [suffixed, 'control-plane', 'Frankfurt', 'cp4-k8s 10.0.0.14'],
+  [suffixed, 'worker', 'Berlin', 'wk-c.example.com 10.0.0.23'],
   [racks, 'worker', 'r3', 'wk03.lan 10.50.0.103'],
 ] as const)('a new host (%#)', (index, kind, place, expected) => {
   const last = index.topology.components.findLast((each) => each.kind === kind)!.host;
@@ -78,6 +96,7 @@ describe.each([
     const { id, name, addresses } = after.hosts.at(-1)!;
     expect(`${name} ${addresses.join()}`).toBe(expected);
     expect(isExample(after, addresses[0]!)).toBe(true);
+    expect(hasSuggestedName(after, after.hosts.at(-1)!)).toBe(true);
     const names = after.components.flatMap((each) => (each.host === id ? each.name : []));
     expect(new Set(names)).toEqual(new Set([name]));
   });

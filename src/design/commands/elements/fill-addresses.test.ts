@@ -7,12 +7,9 @@ import { renderMessage } from '../../model/message.ts';
 import { templateById } from '../../model/templates/registry.ts';
 import type { Topology } from '../../model/topology.ts';
 import { unfilledValuesOf } from '../../site/open-values.ts';
-import {
-  addressGroups,
-  fillAddresses,
-  hasSeparateSubnets,
-  type AddressFill,
-} from './fill-addresses.ts';
+import { addressRows } from '../series/follow-addresses.ts';
+import { tryPlan } from '../definition.ts';
+import { addressGroups, fillAddresses } from './fill-addresses.ts';
 
 const designWithoutAddresses = (zones = 0): Topology =>
   topology()
@@ -25,64 +22,59 @@ const designWithoutAddresses = (zones = 0): Topology =>
     })
     .build();
 
-function planAddressFill(design: Topology, networks: readonly string[], from = ''): AddressFill {
-  const index = indexTopology(design);
-  const groups = addressGroups(index, networks.length > 1);
-  return fillAddresses(
-    index,
-    groups.map((group, at) => ({ group, network: networks[at] ?? '', from })),
-  );
+/** Fills the addresses from one network, or those of each zone from its own. */
+function filledDesign(design: Topology, networks: string | readonly string[], from = ''): Topology {
+  return [networks].flat().reduce((before, network) => {
+    const index = indexTopology(before);
+    const [group] = addressGroups(index, typeof networks !== 'string');
+    return runCommands(before, fillAddresses(index, group!, network, from));
+  }, design);
 }
 
-const filledDesign = (design: Topology, ...networks: readonly string[]): Topology =>
-  runCommands(design, planAddressFill(design, networks).command);
-const assignedAddresses = ({ addresses }: AddressFill): string => [...addresses.values()].join(' ');
-const firstProblem = ({ groups: [first] }: AddressFill): string | undefined =>
-  first?.problem && renderMessage(first.problem.reason, 'en');
+/** The addresses of the VIP, the load balancers and the masters. */
+function addressesAfter(design: Topology, network: string, from = ''): string {
+  const rows = addressRows(indexTopology(filledDesign(design, network, from)));
+  return rows.flatMap(({ addresses }) => addresses).join(' ');
+}
+
 const unfilledAddresses = (design: Topology): unknown[] =>
   unfilledValuesOf(indexTopology(design)).flatMap(({ what, example }) =>
     what === 'address' ? [example] : [],
   );
 
 it('begins with the VIP, and each further layer at the next ten', () => {
-  expect(assignedAddresses(planAddressFill(designWithoutAddresses(), ['10.20.0.0/24']))).toBe(
+  expect(addressesAfter(designWithoutAddresses(), '10.20.0.0/24')).toBe(
     [10, 11, 12, 21, 22, 23].map((n) => `10.20.0.${n}`).join(' '),
   );
   expect(unfilledAddresses(filledDesign(designWithoutAddresses(), '10.20.0.0/24'))).toEqual([]);
 });
 
 it('leaves no gaps after a typed start, or in a small network', () => {
-  expect(
-    assignedAddresses(planAddressFill(designWithoutAddresses(), ['10.20.0.0/24'], '10.20.0.100')),
-  ).toMatch(/^10.20.0.100 .* 10.20.0.105$/);
-  expect(assignedAddresses(planAddressFill(designWithoutAddresses(), ['10.20.0.0/28']))).toMatch(
+  expect(addressesAfter(designWithoutAddresses(), '10.20.0.0/24', '10.20.0.100')).toMatch(
+    /^10.20.0.100 .* 10.20.0.105$/,
+  );
+  expect(addressesAfter(designWithoutAddresses(), '10.20.0.0/28')).toMatch(
     /^10.20.0.2 .* 10.20.0.7$/,
   );
 });
 
-it('keeps stated addresses, skips them and DHCP ranges, and proposes their network', () => {
+it('keeps stated addresses, skips them and DHCP ranges, and does not follow them', () => {
   const design = designWithoutAddresses();
+  design.hosts[0]!.addresses = ['10.20.0.51'];
   design.hosts[3]!.addresses = ['10.20.0.10'];
   design.network.dhcpRanges = ['10.20.0.11-10.20.0.12'];
-  expect(addressGroups(indexTopology(design), false)).toMatchObject([{ known: '10.20.0.0/24' }]);
-  expect(assignedAddresses(planAddressFill(design, ['10.20.0.0/24']))).toMatch(
-    /^10.20.0.13 10.20.0.14 10.20.0.21 /,
+  expect(addressesAfter(design, '10.20.0.0/24')).toBe(
+    [13, 10, 14, 51, 21, 22].map((n) => `10.20.0.${n}`).join(' '),
   );
-  expect(filledDesign(design, '10.20.0.0/24').hosts[3]?.addresses).toEqual(['10.20.0.10']);
 });
 
-it('says what is wrong, and then fills nothing', () => {
-  const wrong = [
-    planAddressFill(designWithoutAddresses(), ['10.20.0.0']),
-    planAddressFill(designWithoutAddresses(), ['10.20.0.0/24'], '10.21.0.1'),
-    planAddressFill(designWithoutAddresses(), ['10.20.0.0/24'], '10.20.0.252'),
-  ];
-  expect(wrong.map(firstProblem)).toEqual([
-    expect.stringContaining('not a network'),
-    '10.21.0.1 is not an address of 10.20.0.0/24.',
-    '10.20.0.0/24 has too few free addresses from 10.20.0.252 on. 6 are needed.',
-  ]);
-  expect(wrong.map(assignedAddresses)).toEqual(['', '', '']);
+it.each([
+  ['10.20.0.0', '', 'not a network'],
+  ['10.20.0.0/24', '10.21.0.1', '10.21.0.1 is not an address of 10.20.0.0/24.'],
+  ['10.20.0.0/24', '10.20.0.252', 'too few free addresses from 10.20.0.252 on. 6 are needed.'],
+])('refuses %s from “%s”', (network, from, reason) => {
+  const { refusal } = tryPlan(() => filledDesign(designWithoutAddresses(), network, from));
+  expect(refusal && renderMessage(refusal, 'en')).toContain(reason);
 });
 
 it('replaces the example subnet of a template, which stays stretched', () => {
@@ -92,13 +84,11 @@ it('replaces the example subnet of a template, which stays stretched', () => {
 });
 
 it('gives each zone its network, and the VIP that of its first holder', () => {
-  expect(hasSeparateSubnets(indexTopology(designWithoutAddresses(3)))).toBe(false);
-  const after = filledDesign(
-    designWithoutAddresses(3),
+  const after = filledDesign(designWithoutAddresses(3), [
     '10.1.0.0/24',
     '10.2.0.0/24',
     '10.3.0.0/24',
-  );
+  ]);
   expect(after.hosts.map(({ addresses }) => addresses[0]?.slice(0, 4))).toEqual([
     '10.1',
     '10.2',
@@ -107,9 +97,6 @@ it('gives each zone its network, and the VIP that of its first holder', () => {
     '10.2',
   ]);
   expect(after.endpoints).toMatchObject([{ address: '10.1.0.10' }]);
-  expect(hasSeparateSubnets(indexTopology(after))).toBe(true);
-  after.network.hostSubnets = [];
-  expect(hasSeparateSubnets(indexTopology(after))).toBe(true);
 });
 
 it('replaces IPv4 examples with IPv6, and gives both families at once', () => {

@@ -32,7 +32,8 @@ export function rangeContains(text: string, address: string): boolean {
   return ipToBigInt(range.first) <= ipToBigInt(ip) && ipToBigInt(ip) <= ipToBigInt(range.last);
 }
 
-function ipToBigInt(address: string): bigint {
+/** A valid address as a number, to compare it with others. */
+export function ipToBigInt(address: string): bigint {
   return ipaddr
     .parse(address)
     .toByteArray()

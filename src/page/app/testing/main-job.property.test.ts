@@ -2,21 +2,19 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildDesignBundle } from '../../../bundle/design-bundle.ts';
 import { readinessOf } from '../../../bundle/readiness.ts';
-import {
-  addressGroups,
-  fillAddresses,
-  hasSeparateSubnets,
-} from '../../../design/commands/elements/fill-addresses.ts';
+import { tryPlan } from '../../../design/commands/definition.ts';
+import { realNetworksOf } from '../../../design/commands/series/typed-network.ts';
 import { switchEndpoint } from '../../../design/commands/layers/switch-endpoint.ts';
 import { planConfirmValue } from '../../../design/commands/document/confirm-value.ts';
 import { parseCidr } from '../../../design/model/network/ip.ts';
 import { environments } from '../../../design/model/schema/cluster.ts';
 import { endpointKinds } from '../../../design/model/schema/endpoints.ts';
 import { unfilledValuesOf } from '../../../design/site/open-values.ts';
-import { cellEditCommand } from '../../features/hosts/cells.ts';
+import { typedCellCommand } from '../../features/hosts/cells.ts';
 import { hostRows, type HostsTableCell } from '../../features/hosts/rows.ts';
 import { cellsOfDiagnostic, type HostsCell } from '../../store/hosts-cell.ts';
 import { LineUser, arbitraryDrop } from './line-user.ts';
+import { fillAddressesCommand } from './page-edits.ts';
 import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
 
 /** Ordinary networks, those that overlap the pod or the service network, and tiny ones. */
@@ -34,6 +32,7 @@ const networks = [
 const addresses = [
   '192.168.0.11',
   '192.168.0.77',
+  '192.168.1.9/22',
   '172.16.3.4',
   '10.244.0.9',
   '10.96.0.9',
@@ -56,24 +55,12 @@ const apiNames = [
 
 type Act = (user: LineUser) => void;
 
-function fillFromNetworks(
-  user: LineUser,
-  network: (zone: number, known: string) => string,
-  byZone: boolean,
-): boolean {
-  const choices = addressGroups(user.index, byZone).map((group, zone) => ({
-    group,
-    network: network(zone, group.known),
-    from: '',
-  }));
-  const { groups, addresses: given, command } = fillAddresses(user.index, choices);
-  // The address form would show an error here and apply nothing.
-  if (given.size === 0 || groups.some(({ problem }) => problem !== undefined)) return false;
-  return user.edit(command, choices.map((each) => each.network).join(' | '));
+function fillFromNetworks(user: LineUser, network: (zone: number) => string): void {
+  user.edit(fillAddressesCommand(user.index, network), `networks like ${network(0)}`);
 }
 
 function typeInCell(user: LineUser, cell: HostsCell | undefined, text: string): void {
-  user.edit(cell && cellEditCommand(user.index, cell, text), `type “${text}”`);
+  user.edit(cell && tryPlan(() => typedCellCommand(user.index, cell, text)).plan, `type “${text}”`);
 }
 
 const addressCells = ({ index }: LineUser): HostsTableCell[] =>
@@ -82,10 +69,10 @@ const addressCells = ({ index }: LineUser): HostsTableCell[] =>
 const act: fc.Arbitrary<Act> = fc.oneof(
   {
     weight: 3,
-    arbitrary: fc.tuple(fc.constantFrom(...networks), fc.boolean()).map(
-      ([network, byZone]): Act =>
+    arbitrary: fc.constantFrom(...networks).map(
+      (network): Act =>
         (user) =>
-          void fillFromNetworks(user, network, byZone),
+          fillFromNetworks(user, network),
     ),
   },
   fc.tuple(fc.nat(20), fc.constantFrom(...addresses)).map(([at, text]): Act => (user) => {
@@ -122,9 +109,9 @@ const act: fc.Arbitrary<Act> = fc.oneof(
 function fillOpenHostCells(user: LineUser, isAfresh: boolean): void {
   const isIpv6 = parseCidr(user.index.topology.cluster.serviceSubnets[0] ?? '')?.family === 'IPv6';
   const usual = (zone: number): string => (isIpv6 ? `fd00:5${zone}::/64` : `172.31.${zone}.0/24`);
-  const byZone = hasSeparateSubnets(user.index);
-  if (isAfresh || !fillFromNetworks(user, (zone, known) => known || usual(zone), byZone))
-    fillFromNetworks(user, usual, byZone && !isAfresh);
+  const [known] = realNetworksOf(user.index);
+  if (!isAfresh && known !== undefined) fillFromNetworks(user, () => known.cidr);
+  fillFromNetworks(user, isAfresh ? () => usual(0) : usual);
   for (const open of unfilledValuesOf(user.index)) {
     if (open.what === 'api-name') typeInCell(user, { what: 'api-name' }, 'api.corp.test');
     else if (open.what === 'interface') typeInCell(user, { ...open, what: 'interface' }, 'ens3');

@@ -6,7 +6,8 @@ import { useEdit } from '../../platform/react/edit.ts';
 import { useText, useTopologyIndex } from '../../platform/react/workspace.tsx';
 import { cellEditCommand } from './cells.ts';
 import styles from './hosts.module.css';
-import { cellAfterEnter, type HostsTableCell } from './rows.ts';
+import { cellAfterEnter } from './cell-order.ts';
+import type { HostsTableCell } from './rows.ts';
 import { useHostsTable } from './table-context.ts';
 
 /** Chooses the installer that an import had to assume. Enter keeps the shown one. */

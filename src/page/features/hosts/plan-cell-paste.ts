@@ -1,4 +1,6 @@
 import type { Command } from '../../../design/commands/command.ts';
+import { tryPlan } from '../../../design/commands/definition.ts';
+import { planCellPrefixes } from '../../../design/commands/series/typed-address.ts';
 import {
   mostCellsFitField,
   type ColumnFields,
@@ -13,14 +15,16 @@ import { parseHostList } from '../../../import/configs/tools/read-list.ts';
 import { readListTable } from '../../../import/configs/tools/table-of-config.ts';
 import { planListPaste, listPasteCommand } from '../../../import/open/pasted-list.ts';
 import { areInSeveralLocations } from '../../../import/open/places-by-order.ts';
-import type { HostsCell } from '../../store/hosts-cell.ts';
+import { cellKey, type HostsCell } from '../../store/hosts-cell.ts';
 import { cellEditCommand } from './cells.ts';
 import { openListQuestions } from './open-list-questions.ts';
-import { hostRows, type HostRow } from './rows.ts';
+import { hostRows, topRows, type HostRow } from './rows.ts';
 
 const texts = localizedTexts({
   tooMany:
     'Nothing was pasted. The clipboard has {count} rows, but the table has only {left} from this cell on.',
+  tooManyNames:
+    'Nothing was pasted. The clipboard has {count} names, but this row has room for {left}.',
 });
 
 export type PastedCells =
@@ -41,7 +45,8 @@ export type PastedCells =
 export function planCellPaste(index: TopologyIndex, at: HostsCell, text: string): PastedCells {
   const rows = hostRows({ index, download: 'configs' });
   const first = rows.findIndex(({ id }) => id === at.element);
-  if (first < 0 || !/[\t\n]/.test(text.trim())) return { is: 'text' };
+  if (!/[\t\n]/.test(text.trim())) return { is: 'text' };
+  if (first < 0) return fillTopRow(index, at, text);
   const reading = readListTable(text, '');
   if (!reading.ok) return { is: 'refused', reason: reading.message };
   const { table } = reading;
@@ -113,6 +118,23 @@ export function planNamesPaste(index: TopologyIndex, text: string): PastedCells 
     : undefined;
 }
 
+/** Pastes one row or column of names into the fields above the table, from `at` on. */
+function fillTopRow(index: TopologyIndex, at: HostsCell, text: string): PastedCells {
+  const isAt = ({ key }: { key: string }): boolean => key === cellKey(at);
+  const row = topRows({ index, download: 'configs' }).find(({ cells }) => cells.some(isAt));
+  if (row === undefined) return { is: 'text' };
+  if (text.trim().includes('\t') && text.trim().includes('\n')) return { is: 'list' };
+  const names = text.split(/[\t\n]/).filter((each) => each.trim() !== '');
+  const left = row.cells.slice(row.cells.findIndex(isAt));
+  if (names.length > left.length)
+    return {
+      is: 'refused',
+      reason: message(texts.tooManyNames, { count: names.length, left: left.length }),
+    };
+  const commands = names.map((name, n) => cellEditCommand(index, left[n] ?? at, name));
+  return { is: 'edit', command: { type: 'batch', label: pasteLabel(names.length), commands } };
+}
+
 function isExampleRow({ hosts, topology }: TopologyIndex, id: string): boolean {
   const host = hosts.get(id);
   return host !== undefined && isExampleHost(topology, host);
@@ -152,5 +174,11 @@ function fillRowsDown(
       return value === '' || !isThere ? [] : [cellEditCommand(index, { what, element }, value)];
     });
   });
-  return { is: 'edit', command: { type: 'batch', label: pasteLabel(lines.length), commands } };
+  const addresses = lines.map(
+    (line, at) => [rows[at]?.id ?? '', line[fields.indexOf('address')] ?? ''] as const,
+  );
+  const { plan: stated, refusal } = tryPlan(() => planCellPrefixes(index, addresses));
+  if (refusal !== undefined) return { is: 'refused', reason: refusal };
+  const label = pasteLabel(lines.length);
+  return { is: 'edit', command: { type: 'batch', label, commands: [...stated, ...commands] } };
 }

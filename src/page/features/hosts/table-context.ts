@@ -17,8 +17,8 @@ export interface HostsTableState {
   /** The addresses that the typed network would give, by element. */
   readonly coming: ReadonlyMap<string, readonly string[]> | undefined;
   /**
-   * Called when nothing is left to fill in. Focuses a cell with an error, or otherwise the download
-   * button.
+   * Called when nothing is left to type. Focuses a cell with an error, or else the button that keeps
+   * the suggestions, or else the download.
    */
   readonly onComplete: (from: string) => void;
 }

@@ -13,7 +13,7 @@ export type ComingAddresses = ReadonlyMap<string, readonly string[]>;
 /**
  * Previews the addresses of `plan` on the canvas and, through `onPreview`, in the table. It does so
  * only while the form has the focus, so that nobody downloads a design that is only a preview.
- * `handlers` go to that form.
+ * The returned handlers go to that form.
  */
 export function useAddressPreview(
   plan: { readonly addresses: ComingAddresses; readonly command: Command } | undefined,
@@ -38,7 +38,7 @@ export function useAddressPreview(
     onBlur: ({ currentTarget, relatedTarget }: FocusEvent) =>
       setFocus(currentTarget.contains(relatedTarget)),
   };
-  return { hasFocus, handlers };
+  return handlers;
 }
 
 /**

@@ -1,8 +1,14 @@
-import { useId, useMemo, useRef, useState, type ReactElement } from 'react';
-import { EditRefusal } from '../../../design/commands/definition.ts';
+import { useId, useMemo, useRef, useState, type ReactNode } from 'react';
+import { tryPlan } from '../../../design/commands/definition.ts';
+import type { AddressGroup } from '../../../design/commands/elements/fill-addresses.ts';
 import { planNetworkMove } from '../../../design/commands/elements/move-network.ts';
+import {
+  groupsWithoutNetwork,
+  planTypedNetwork,
+  realNetworksOf,
+} from '../../../design/commands/series/typed-network.ts';
+import { nameOf } from '../../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import type { Subnet } from '../../../design/graph/virtual-ips.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText, useTopologyIndex, useWorkspace } from '../../platform/react/workspace.tsx';
@@ -13,22 +19,46 @@ import { useHostsTable } from './table-context.ts';
 import { texts } from './texts.ts';
 import { useAddressPreview, type ComingAddresses } from './use-address-preview.ts';
 
-export interface NetworkMoveFormProps {
-  readonly networks: readonly Subnet[];
+export interface NetworkFormProps {
   readonly onPreview: (addresses: ComingAddresses | undefined) => void;
+  /** Called after Enter has given addresses to hosts that had no network. */
+  readonly onSuggested: () => void;
 }
 
-/** A network's CIDR, and the text that the user has typed over it. */
-interface Typed {
+/** The field of a network in use, or the empty one of a `group` that has no network yet. */
+interface NetworkField {
+  readonly key: string;
   readonly cidr: string;
+  readonly isAssumed?: boolean;
+  readonly group?: AddressGroup;
+}
+
+/** The key of a field, and the text that the user has typed into it. */
+interface Typed {
+  readonly key: string;
   readonly text: string;
 }
 
+function networkFields(index: TopologyIndex, readOnly: boolean): readonly NetworkField[] {
+  return [
+    ...realNetworksOf(index).map(({ cidr, declared }) => ({
+      key: cidr,
+      cidr,
+      isAssumed: !declared,
+    })),
+    ...(readOnly ? [] : groupsWithoutNetwork(index)).map((group) => ({
+      key: `of ${group.location}`,
+      cidr: '',
+      group,
+    })),
+  ];
+}
+
 /**
- * One field for each network in use. Typing previews the new addresses. Enter moves them, and so
- * does leaving the form, as in a cell: a zip must never have another network than the field shows.
+ * One field for each network. Typing previews the new addresses. Enter applies them, and so does
+ * leaving the form, as in a cell: a zip must never have another network than the field shows.
  */
-export function NetworkMoveForm({ networks, onPreview }: NetworkMoveFormProps): ReactElement {
+export function NetworkForm({ onPreview, onSuggested }: NetworkFormProps): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const { session } = useWorkspace();
@@ -38,10 +68,21 @@ export function NetworkMoveForm({ networks, onPreview }: NetworkMoveFormProps): 
   const errorId = useId();
   const field = useRef<HTMLInputElement>(null);
   const [draft, setTyped] = useState<Typed>();
-  const typed = networks.some(({ cidr }) => cidr === draft?.cidr) && !readOnly ? draft : undefined;
+  const fields = useMemo(() => networkFields(index, readOnly), [index, readOnly]);
+  const target = readOnly ? undefined : fields.find(({ key }) => key === draft?.key);
+  const typed = target && draft;
   const [wasSent, setSent] = useState(false);
-  const { plan, refusal } = useMemo(() => tryNetworkMove(index, typed), [index, typed]);
-  const { handlers } = useAddressPreview(plan, onPreview);
+  const { plan, refusal } = useMemo(
+    () =>
+      tryPlan(() => {
+        if (target === undefined || draft === undefined) return undefined;
+        return target.group
+          ? planTypedNetwork(index, target.group, draft.text)
+          : planNetworkMove(index, target.cidr, draft.text);
+      }),
+    [index, target, draft],
+  );
+  const handlers = useAddressPreview(plan, onPreview);
   // Shows an error only once the input looks complete or the form was submitted.
   const error = wasSent || /\/\d\d/.test(typed?.text ?? '') ? refusal : undefined;
   const close = (): void => {
@@ -54,23 +95,31 @@ export function NetworkMoveForm({ networks, onPreview }: NetworkMoveFormProps): 
     session.getState().leave('preview');
     if (edit(plan.command).ok) onMoved();
   };
+  const submit = (): void => {
+    if (target?.group === undefined) return close();
+    setTyped(undefined);
+    onSuggested();
+  };
+  if (fields.length === 0) return null;
   return (
     // The key handler only catches Escape from the fields inside the form.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <form
       {...(typed && KEEPS_ESCAPE)}
       {...handlers}
-      className={styles['moving']}
+      className={styles['networks']}
       onSubmit={(event) => {
         event.preventDefault();
-        move(close);
+        move(submit);
       }}
       onBlur={(event) => {
         handlers.onBlur(event);
         // A switch to another window also blurs the field, but it stays the active element.
         const next = event.relatedTarget ?? document.activeElement;
         const hasLeft = !event.currentTarget.contains(next);
-        if (hasLeft && typed && typed.text !== typed.cidr) move(() => setTyped(undefined));
+        if (!hasLeft || typed === undefined) return;
+        if (typed.text.trim() === target?.cidr) setTyped(undefined);
+        else move(() => setTyped(undefined));
       }}
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || typed === undefined) return;
@@ -78,38 +127,43 @@ export function NetworkMoveForm({ networks, onPreview }: NetworkMoveFormProps): 
         close();
       }}
     >
-      <span aria-hidden>{t('fill.network')}</span>
-      {networks.map(({ cidr, declared }, at) => {
-        const isTyped = typed?.cidr === cidr;
+      <span aria-hidden>{t('network.title')}</span>
+      {fields.map(({ key, cidr, isAssumed = false, group }, at) => {
+        const isTyped = typed?.key === key;
+        const others = group && fields.length > 1 ? t('network.others') : undefined;
+        const name = group?.location === undefined ? others : nameOf(index, group.location);
+        const gapLabel = name === undefined ? t('network.title') : t('network.of', { name });
         return (
           // The key is the position, so that the field keeps the focus when its network changes.
           // oxlint-disable-next-line react/no-array-index-key
           <span key={at}>
+            {name !== undefined && <span aria-hidden>{name}</span>}
             <input
               ref={isTyped ? field : undefined}
               type="text"
-              aria-label={t('move.field', { cidr })}
+              aria-label={group ? gapLabel : t('network.field', { cidr })}
+              placeholder={group && t('network.gap')}
               aria-invalid={isTyped && error !== undefined}
               aria-describedby={isTyped && error ? errorId : undefined}
-              size={Math.max(14, cidr.length)}
+              size={Math.max(17, cidr.length)}
               value={isTyped ? typed.text : cidr}
               readOnly={readOnly}
               spellCheck={false}
               autoComplete="off"
               autoCapitalize="off"
-              onChange={({ target }) => {
+              onChange={(event) => {
                 setSent(false);
-                setTyped({ cidr, text: target.value });
+                setTyped({ key, text: event.target.value });
               }}
             />
-            {!declared && !isTyped && <i title={t('move.assumedHint')}>{t('move.assumed')}</i>}
+            {isAssumed && <i title={t('network.assumedHint')}>{t('network.assumed')}</i>}
           </span>
         );
       })}
       {typed && (
         <>
           <Button type="submit" variant="primary">
-            {plan ? say(plan.label) : t('move.apply')}
+            {plan ? say(plan.label) : t(target?.group ? 'network.suggest' : 'network.move')}
           </Button>
           {/* Safari gives a button no focus, so the field would be left before the click. */}
           <Button onMouseDown={(event) => event.preventDefault()} onClick={close}>
@@ -124,13 +178,4 @@ export function NetworkMoveForm({ networks, onPreview }: NetworkMoveFormProps): 
       )}
     </form>
   );
-}
-
-function tryNetworkMove(index: TopologyIndex, typed: Typed | undefined) {
-  try {
-    return { plan: typed && planNetworkMove(index, typed.cidr, typed.text) };
-  } catch (error) {
-    if (error instanceof EditRefusal) return { refusal: error.reason };
-    throw error;
-  }
 }

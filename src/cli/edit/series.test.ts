@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { unfilledValuesOf } from '../../design/site/open-values.ts';
+import { shownNames, neutralSketch, typeName } from '../../testing/sketch.ts';
+import { changeDesign } from './change-design.ts';
+import { messageRenderer } from './voice.ts';
+
+const run = (design: Topology, ...lines: string[]): Topology =>
+  changeDesign(design, { do: lines }, messageRenderer('en'));
+
+const openValues = (design: Topology): string[] =>
+  unfilledValuesOf(indexTopology(design)).map(({ what }) => what);
+
+/** Three masters in three cities, and one worker in the first. A new worker goes to the second. */
+function cluster(names: string): Topology {
+  const design = neutralSketch('zone', ['Frankfurt', 'Munich', 'Berlin'], 3, 1);
+  for (const [at, host] of design.hosts.entries())
+    Object.assign(host, { name: names.split(' ')[at], addresses: [`10.0.0.${11 + at}`] });
+  return design;
+}
+
+it.each([
+  ['cp1 cp2 cp3 gpu-1', '(gpu-2)'],
+  ['cp1 cp2 cp3 athos', '(athos-1)'],
+  ['cp1 cp2 cp3 k8s-w1.corp.example', '(k8s-w2.corp.example)'],
+  ['cp1 cp2 cp3 wk1-k8s', '(wk2-k8s)'],
+  ['fra-cp1 muc-cp1 ber-cp1 fra-wk1', 'worker-2'],
+  ['cp1 cp2 cp3 ip-10-0-0-14', 'worker-2'],
+])('“another” continues the last of %s with %s', (names, expected) => {
+  const after = run(cluster(names), `another like=${names.split(' ').at(-1)}`);
+  expect(shownNames(after, after.hosts.slice(-1))).toBe(expected);
+});
+
+it('counts the name of a new host as kept once its address is real, also by hand', () => {
+  const before = cluster('cp1 cp2 cp3 wk1');
+  const added = run(before, 'another like=wk1');
+  expect(openValues(added)).toEqual(['address', ...openValues(before)]);
+  const byHand = structuredClone(added);
+  byHand.hosts[4]!.addresses = ['10.0.0.99'];
+  for (const design of [run(added, 'addresses network=10.0.0.0/24'), byHand]) {
+    expect(openValues(design)).toEqual(openValues(before));
+    expect(shownNames(design)).toBe('cp1 cp2 cp3 wk1 wk2');
+  }
+});
+
+it('keeps the names that followed a typed one only on request', () => {
+  const start = neutralSketch('zone', ['fra'], 3, 0);
+  const filled = run(typeName(start, start.hosts[0]!.id, 'cp1'), 'addresses network=10.0.0.0/24');
+  expect(shownNames(filled)).toBe('cp1 (cp2) (cp3)');
+  expect(shownNames(run(filled, 'keep-names'))).toBe('cp1 cp2 cp3');
+});

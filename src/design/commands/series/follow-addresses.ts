@@ -1,0 +1,214 @@
+import { indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
+import { networkSiteOf, subnetOf, vipHostsOf, virtualIps } from '../../graph/virtual-ips.ts';
+import { mainComponentKind } from '../../layout/layers.ts';
+import { isExample, withoutExampleAddresses } from '../../model/checks/example-values.ts';
+import {
+  canonicalIp,
+  cidrContains,
+  ipFamily,
+  parseCidr,
+  type Cidr,
+  type IpFamily,
+} from '../../model/network/ip.ts';
+import { hasHolders } from '../../model/schema/endpoint-traits.ts';
+import type { Host, Topology } from '../../model/topology.ts';
+import { groupBy } from '../../model/utils/group-by.ts';
+import { isDualStack } from '../elements/fill-addresses.ts';
+import { takenAddresses } from '../parts/free-addresses.ts';
+import { hostsByLayer, layerRank } from '../table/row-order.ts';
+import { assignAddresses } from './assign-addresses.ts';
+import { networkReaches, peerReaching, subnetsStatedFor } from './next-address.ts';
+
+/** A VIP or a host. */
+export interface AddressRow {
+  readonly id: string;
+  /** The host itself, or the first holder of the VIP. */
+  readonly host: Host | undefined;
+  readonly addresses: readonly string[];
+  /** The addresses that are no examples. */
+  readonly real: readonly string[];
+}
+
+export type SuggestedAddresses = Map<string, readonly string[]>;
+
+/** The VIPs and hosts, in the order of the table. */
+export function addressRows(
+  index: TopologyIndex,
+  isReal = (_id: string, address: string): boolean => !isExample(index.topology, address),
+): AddressRow[] {
+  const rowOf = (id: string, host: Host | undefined, all: readonly string[]): AddressRow => {
+    const addresses = all.filter((each) => each.trim() !== '');
+    return { id, host, addresses, real: addresses.filter((each) => isReal(id, each)) };
+  };
+  return [
+    ...virtualIps(index).map((vip) => rowOf(vip.id, vipHostsOf(index, vip)[0], [vip.address])),
+    ...hostsByLayer(index).map((host) => rowOf(host.id, host, host.addresses)),
+  ];
+}
+
+const inFamily = (addresses: readonly string[], family: IpFamily): string | undefined =>
+  addresses.find((each) => ipFamily(each) === family);
+
+/** Whether the cell of `row` is blue or empty, and has no real address of `family`. */
+const lacksFamily = ({ addresses, real }: AddressRow, family: IpFamily): boolean =>
+  real.length === 0 || (real.length < addresses.length && inFamily(real, family) === undefined);
+
+/** The design with only the real addresses of `rows`, and without example subnets. */
+function withRealAddresses(topology: Topology, rows: readonly AddressRow[]): Topology {
+  const real = new Map(rows.map((row) => [row.id, [...row.real]]));
+  return {
+    ...withoutExampleAddresses(topology),
+    hosts: topology.hosts.map((host) => ({ ...host, addresses: real.get(host.id) ?? [] })),
+    endpoints: topology.endpoints.map((each) =>
+      hasHolders(each) ? { ...each, address: real.get(each.id)?.[0] ?? '' } : each,
+    ),
+  };
+}
+
+/**
+ * Returns all addresses of each row that changes.
+ * @param networkOf the network for a row's address of a family. With null, its example is withdrawn.
+ * @param whenFull called for a network with too few free addresses, whose rows then get none
+ */
+export function suggestAddresses(
+  index: TopologyIndex,
+  rows: readonly AddressRow[],
+  families: readonly IpFamily[],
+  networkOf: (row: AddressRow, family: IpFamily) => string | null | undefined,
+  whenFull?: (network: Cidr, count: number) => void,
+): SuggestedAddresses {
+  const changed: SuggestedAddresses = new Map();
+  const realFamilies = new Set(rows.flatMap(({ real }) => real.map(ipFamily)));
+  // An example of the other family goes, unless the cluster uses both.
+  const isUnused = (family: IpFamily | undefined): boolean =>
+    family !== undefined &&
+    !families.includes(family) &&
+    !realFamilies.has(family) &&
+    !isDualStack(index.topology);
+  const put = (row: AddressRow, family: IpFamily, address: string | undefined): void => {
+    const old = changed.get(row.id) ?? row.addresses;
+    const replaced = inFamily(old, family);
+    const now = (
+      replaced === undefined
+        ? [...old, address]
+        : old.map((each) => (each === replaced ? address : each))
+    )
+      .filter((each) => each !== undefined)
+      .filter((each) => row.real.includes(each) || !isUnused(ipFamily(each)));
+    changed.set(row.id, now);
+  };
+  // A VIP has one address only.
+  const familyOfVip = ({ addresses: [address = ''] }: AddressRow): IpFamily | undefined =>
+    ipFamily(address) === undefined || isUnused(ipFamily(address))
+      ? families[0]
+      : ipFamily(address);
+  for (const family of families) {
+    const networks = new Map(
+      rows
+        .filter(
+          (row) =>
+            lacksFamily(row, family) && (index.hosts.has(row.id) || familyOfVip(row) === family),
+        )
+        .map((row) => [row, networkOf(row, family)]),
+    );
+    const moving = [...networks.keys()].filter((row) => networks.get(row) !== undefined);
+    const taken = takenAddresses(index.topology);
+    for (const row of moving)
+      taken.delete(canonicalIp(inFamily(row.addresses, family) ?? '') ?? '');
+    for (const address of rows.flatMap(({ real }) => real)) taken.add(canonicalIp(address) ?? '');
+    for (const [cidr, group] of groupBy(moving, (row) => networks.get(row) ?? '')) {
+      const network = parseCidr(cidr);
+      const real = new Map(
+        rows.flatMap(({ id, real: own }) => {
+          const address = own.find((each) => cidrContains(cidr, each));
+          return address === undefined ? [] : [[id, canonicalIp(address) ?? address] as const];
+        }),
+      );
+      const ids = rows.flatMap((row) =>
+        real.has(row.id) || networks.get(row) === cidr ? row.id : [],
+      );
+      const found = network && assignAddresses(index, ids, network, taken, { real });
+      if (network !== undefined && found === undefined) whenFull?.(network, group.length);
+      for (const row of group) put(row, family, found?.get(row.id));
+      for (const address of found?.values() ?? []) taken.add(address);
+    }
+  }
+  for (const { id, addresses } of rows)
+    if (changed.get(id)?.join() === addresses.join()) changed.delete(id);
+  return changed;
+}
+
+/**
+ * After the user has typed the addresses of the row `typed`, gives each blue or empty row one in the
+ * network of the most similar real row. Without `typed`, that is done for all families in use.
+ * @param before the design before that edit, in which the typed address may be another row's example
+ */
+export function followingAddresses(
+  index: TopologyIndex,
+  before: Topology,
+  typed?: string,
+): SuggestedAddresses {
+  const rows = addressRows(index, (id, address) => id === typed || !isExample(before, address));
+  const facts = indexTopology(withRealAddresses(index.topology, rows));
+  const networkAt = (addresses: readonly string[] | undefined, family: IpFamily) =>
+    subnetOf(facts, inFamily(addresses ?? [], family) ?? '');
+  const realNetworks = new Set(
+    rows.flatMap(({ real }) => real.map((each) => subnetOf(facts, each)?.cidr)),
+  );
+  const peers = new Map<string, Host | undefined>();
+  const peerOf = ({ id, failureDomain }: Host, family: IpFamily): Host | undefined => {
+    const kind = mainComponentKind(index.componentsOnHost.get(id) ?? []);
+    const key = `${kind} ${family} ${failureDomain}`;
+    if (!peers.has(key))
+      peers.set(
+        key,
+        peerReaching(facts, kind === 'empty' ? undefined : kind, failureDomain, { family }),
+      );
+    return peers.get(key);
+  };
+  const vips = virtualIps(facts).map((vip) => ({
+    address: vip.address,
+    holders: new Set(vipHostsOf(facts, vip).map(({ id }) => id)),
+  }));
+  const networkOf = (row: AddressRow, family: IpFamily): string | null | undefined => {
+    const { host } = row;
+    if (host === undefined) return undefined;
+    const place = host.failureDomain;
+    // Only the holder of a VIP can have a real address here.
+    const own = networkAt(facts.hosts.get(host.id)?.addresses, family);
+    if (own !== undefined) return own.cidr;
+    const peer = peerOf(host, family);
+    const ofPeer = networkAt(peer?.addresses, family)?.cidr;
+    if (peer !== undefined && layerRank(index, peer.id) === layerRank(index, host.id))
+      return ofPeer;
+    const [ofOwnVip, ofAnyVip] = [vips.filter(({ holders }) => holders.has(host.id)), vips].map(
+      (some) =>
+        some
+          .flatMap(({ address }) => networkAt([address], family)?.cidr ?? [])
+          .find((cidr) => networkReaches(facts, cidr, place)),
+    );
+    // An example in a network that the user has entered stays there, unless its site has another.
+    const present = networkAt(row.addresses, family);
+    const site = networkSiteOf(facts, host);
+    const isPeerNear =
+      site !== undefined && peer !== undefined && networkSiteOf(facts, peer) === site;
+    const isElsewhere = facts.topology.network.hostSubnets.some(
+      ({ cidr, failureDomain }) =>
+        cidr === present?.cidr &&
+        failureDomain !== undefined &&
+        !networkReaches(facts, cidr, place),
+    );
+    const entered =
+      present?.declared === true && !isPeerNear && !isElsewhere ? present.cidr : undefined;
+    const stated = subnetsStatedFor(facts, place).find(
+      (cidr) => parseCidr(cidr)?.family === family,
+    );
+    // An example in a real network that does not work here would pass for a suggestion.
+    const withdrawn = present !== undefined && realNetworks.has(present.cidr) ? null : undefined;
+    return ofOwnVip ?? entered ?? ofPeer ?? stated ?? ofAnyVip ?? withdrawn;
+  };
+  const families = rows.flatMap(({ id, real }) =>
+    id === (typed ?? id) ? real.flatMap((each) => ipFamily(each) ?? []) : [],
+  );
+  return suggestAddresses(index, rows, [...new Set(families)], networkOf);
+}
