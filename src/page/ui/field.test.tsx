@@ -33,6 +33,15 @@ describe('TextField', () => {
     expect(describedBy()).toEqual(['As in DNS']);
   });
 
+  it.each([
+    ['a name', {}, 'off'],
+    ['a list of hosts', { rows: 3, mono: true }, 'off'],
+    ['sentences', { rows: 3 }, null],
+  ])('tells the keyboard of a tablet whether to capitalise %s', (_, props, wanted) => {
+    page = mount(<TextField label="n" value="" onChange={() => {}} {...props} />);
+    expect(page.get('input, textarea').getAttribute('autocapitalize')).toBe(wanted);
+  });
+
   it('commits on Enter but not on the Enter that ends a composition', () => {
     const onCommit = vi.fn<() => void>();
     const onCancel = vi.fn<() => void>();

@@ -34,6 +34,7 @@ export function ZoneNameFields({ goal, onChange }: QuestionProps): ReactElement 
               maxLength={limits.name}
               size={Math.min(16, Math.max(5, zone.name.length))}
               spellCheck={false}
+              autoCapitalize="off"
               autoComplete="off"
               onChange={({ target }) =>
                 onChange({ ...goal, zones: zones.with(at, { ...zone, name: target.value }) })

@@ -48,6 +48,7 @@ export function HostListInput(): ReactElement {
         className={styles['list']}
         rows={3}
         spellCheck={false}
+        autoCapitalize="off"
         placeholder={example.split('\n').slice(3, 6).join('\n').replaceAll('\t', '    ')}
         value={typed}
         onChange={(event) => setTyped(event.target.value)}
