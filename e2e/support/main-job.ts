@@ -43,7 +43,7 @@ export async function drawAndExport(
   await expect(designer.mermaid.picture).toBeVisible();
   await press(buttonNamed(page, 'Copy'));
   await expect(buttonNamed(page, 'Copied')).toBeVisible();
-  const text = await page.evaluate(() => navigator.clipboard.readText());
+  const text = await designer.mermaid.copied();
   expect(text).toMatch(/^flowchart [^]*master-1[^]*api-vip/);
   expect(text).not.toContain('%% quorate');
 

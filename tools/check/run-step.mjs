@@ -43,7 +43,9 @@ export function runScript(script, args = [], output) {
   const end = (signal) => {
     if (!child.pid) return;
     try {
-      process.kill(grouped ? -child.pid : child.pid, signal);
+      // `child.kill` spares a process that has got the ID of an ended child, as is common on Windows.
+      if (grouped) process.kill(-child.pid, signal);
+      else child.kill(signal);
     } catch {
       // The process has already ended.
     }

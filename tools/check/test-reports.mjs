@@ -1,6 +1,6 @@
 /**
  * Converts the JSON reports of vitest and Playwright to one format: the number of passed tests,
- * which tests failed, which did not run and why, and the time of each file.
+ * which tests failed, which did not run and why, and the time of each file. Also words the end of a run.
  */
 import { readFileSync } from 'node:fs';
 
@@ -97,8 +97,10 @@ export function tallyVitest(report, root) {
   const skips = [];
   /** @type {Map<string, number>} */
   const fileSeconds = new Map();
+  // Vitest writes slashes, also on Windows.
+  const folder = root.replaceAll('\\', '/');
   for (const file of report.testResults) {
-    const shown = file.name.startsWith(root) ? file.name.slice(root.length + 1) : file.name;
+    const shown = file.name.startsWith(folder) ? file.name.slice(root.length + 1) : file.name;
     fileSeconds.set(shown, file.seconds ?? 0);
     const before = failed.length;
     for (const { status, title, ancestorTitles, meta, failureMessages } of file.assertionResults) {
@@ -183,4 +185,19 @@ export function readReport(file, kind, root) {
   return kind === 'vitest'
     ? tallyVitest(/** @type {VitestReport} */ (report), root)
     : tallyPlaywright(/** @type {PlaywrightReport} */ (report));
+}
+
+/**
+ * The end of a run: the tests that did not run and why, then the totals. The last line names each
+ * step that did not run, because “0 failed” alone would say that all is well.
+ *
+ * @param {readonly (Pick<Tally, 'passed' | 'failed' | 'notRun'> & { title: string, outcome: string })[]} steps
+ */
+export function closingLines(steps) {
+  const notRun = steps.flatMap((step) => step.notRun).map((line) => `\n- ${line}`);
+  const passed = steps.reduce((sum, step) => sum + step.passed, 0);
+  const failed = steps.flatMap((step) => step.failed).length;
+  const left = steps.filter((step) => step.outcome === 'not run').map(({ title }) => `“${title}”`);
+  const but = left.length === 0 ? '' : `, but the tests of ${left.join(' and ')} did not run`;
+  return `Not run:${notRun.join('') || ' nothing'}\n\n${passed} passed, ${failed} failed${but}`;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { tallyPlaywright, tallyVitest } from './test-reports.mjs';
+import { closingLines, tallyPlaywright, tallyVitest } from './test-reports.mjs';
 
 describe('vitest report', () => {
   const result = (status: string, title: string, meta = {}) => ({
@@ -21,6 +21,11 @@ describe('vitest report', () => {
     const failed = ['e2e/haproxy.test.ts › haproxy › b'];
     const fileSeconds = new Map([['e2e/haproxy.test.ts', 1.5]]);
     expect(tally).toEqual({ passed: 2, failed, retried: [], notRun: [], fileSeconds });
+  });
+
+  it('shortens the names of files on Windows', () => {
+    const testResults = [{ ...file('failed', []), name: 'C:/my repo/e2e/a.test.ts' }];
+    expect(tallyVitest({ testResults }, 'C:\\my repo').failed).toEqual(['e2e/a.test.ts']);
   });
 
   it('names a test that passed only at its second try', () => {
@@ -108,6 +113,26 @@ describe('Playwright report', () => {
       'p.spec.ts › c (1 test): skipped, and no reason is given',
       'p.spec.ts › d (1 test): the run ended before it',
       'p.spec.ts › e (1 test): the run ended before it',
+    ]);
+  });
+});
+
+describe('the closing lines', () => {
+  const unit = { title: 'unit', outcome: 'passed', passed: 3, failed: [], notRun: [] };
+
+  it('add up the steps', () => {
+    const lint = { ...unit, title: 'lint', outcome: 'failed', passed: 1, failed: ['a', 'b'] };
+    expect(closingLines([unit, lint])).toBe('Not run: nothing\n\n4 passed, 2 failed');
+  });
+
+  it('say that the page was not tested, and why', () => {
+    const notRun = ['page: no browser was found'];
+    const page = { title: 'page', outcome: 'not run', passed: 0, failed: [], notRun };
+    expect(closingLines([unit, page]).split('\n')).toEqual([
+      'Not run:',
+      '- page: no browser was found',
+      '',
+      '3 passed, 0 failed, but the tests of “page” did not run',
     ]);
   });
 });

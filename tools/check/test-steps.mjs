@@ -55,30 +55,28 @@ function playwright(title, project) {
 }
 
 const build = check('build', 'build');
-/** The only test of the command line in `npm test`. */
-const programTest = 'e2e/cli/program.test.ts';
 
 /** @returns {Suite} */
 export function quickSuite() {
   /** @type {Step} */
-  const chromium = {
-    title: 'Chromium',
+  const browser = {
+    title: 'look for a browser',
     script: 'setup:tools',
     kind: 'preparation',
     args: ['--browser'],
   };
   const others = [
     build,
-    chromium,
+    browser,
     playwright('page', 'main-job'),
-    { ...vitest('program', 'test:cli', [programTest]), needsBuild: true },
+    { ...vitest('program', 'test:program'), needsBuild: true },
     check('types', 'types'),
     check('lint', 'lint'),
     check('format', 'format:check'),
   ];
   return {
     announcement:
-      'This takes about 5 minutes on two cores. It installs Chromium if there is none.\n' +
+      'This takes about 5 minutes on two cores. Without Chromium, Chrome or Edge, it tries to install Chromium.\n' +
       '`npm run test:deep` runs the other tests.',
     phases: [[[vitest('unit', 'test:quick')], others]],
   };
@@ -92,7 +90,7 @@ export function deepSuite() {
     check('layers', 'deps'),
     check('translations', 'translations'),
     vitest('other unit tests', 'test:slow'),
-    { ...vitest('command line', 'test:cli', [`--exclude=${programTest}`]), needsBuild: true },
+    { ...vitest('command line', 'test:cli'), needsBuild: true },
     { ...vitest('real programs', 'test:configs'), needsBuild: true },
     { ...vitest('other browsers', 'test:browsers'), needsBuild: true },
     playwright('page, long tests', 'page'),

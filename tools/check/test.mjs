@@ -10,7 +10,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { RESULTS, runQuietly, runScript } from './run-step.mjs';
-import { readReport } from './test-reports.mjs';
+import { closingLines, readReport } from './test-reports.mjs';
 import { deepSuite, quickSuite, wholeSuite } from './test-steps.mjs';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
@@ -126,11 +126,7 @@ function report(results, total) {
 
   const notRun = results.flatMap((result) => result.notRun);
   writeFileSync(path.join(RESULTS, 'not-run.txt'), notRun.map((line) => `${line}\n`).join(''));
-  console.log(notRun.length === 0 ? '\nNot run: nothing' : '\nNot run:');
-  for (const line of notRun) console.log(`- ${line}`);
-
-  const passed = results.reduce((sum, result) => sum + result.passed, 0);
-  console.log(`\n${passed} passed, ${failures.length} failed`);
+  console.log(`\n${closingLines(results)}`);
   return failures.length === 0;
 }
 

@@ -2,7 +2,7 @@
  * Finds the programs that the tests need, and says what to install if one is missing. Only
  * `setup-tools.mjs` installs anything.
  */
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 
@@ -104,15 +104,12 @@ export function which(name) {
  * @param {readonly string[]} args
  */
 export function commandOutput(executable, args) {
-  try {
-    return execFileSync('/bin/sh', ['-c', 'exec "$@" 2>&1', 'sh', executable, ...args], {
-      encoding: 'utf8',
-      timeout: 20_000,
-      stdio: ['ignore', 'pipe', 'ignore'],
-    });
-  } catch {
-    return null;
-  }
+  const { status, stdout, stderr } = spawnSync(executable, args, {
+    encoding: 'utf8',
+    timeout: 20_000,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
+  return status === 0 ? stdout + stderr : null;
 }
 
 /**
