@@ -45,6 +45,22 @@ jobs:
           name: test-results
           path: test-results
 
+  # The README's commands, as its readers run them. No release waits for this job.
+  laptops:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: latest
+      - run: npm ci
+      - run: npm test
+
   action:
     runs-on: ubuntu-latest
     steps:
