@@ -29,13 +29,17 @@ import { missingCondaPackages, missingPackages, which } from './tools.mjs';
 /** @type {(title: string, script: string) => Step} */
 const check = (title, script) => ({ title, script, kind: 'check' });
 
-/** @type {(title: string, script: string, args?: readonly string[]) => Step} */
-function vitest(title, script, args = []) {
+/** @type {(title: string, script: string) => Step} */
+function vitest(title, script) {
   const report = path.join(RESULTS, `${title.replaceAll(' ', '-')}.json`);
-  const json = path.join(import.meta.dirname, 'timed-json-reporter.mjs');
-  const reporters = ['--reporter=default', `--reporter=${json}`, `--outputFile.json=${report}`];
-  const all = [...args, ...reporters, '--allowOnly=false'];
-  return { title, script, kind: 'vitest', report, args: all };
+  // Relative paths, because the folder's name can have spaces or signs that cmd.exe interprets.
+  const args = [
+    '--reporter=default',
+    '--reporter=./tools/check/timed-json-reporter.mjs',
+    `--outputFile.json=${path.relative(path.dirname(RESULTS), report)}`,
+    '--allowOnly=false',
+  ];
+  return { title, script, kind: 'vitest', report, args };
 }
 
 /** @type {(title: string, project: string) => Step} */
