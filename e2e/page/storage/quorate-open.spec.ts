@@ -27,7 +27,7 @@ test.use({ provoked: /Failed to load resource.*(?:412|403|ERR_CONNECTION|ERR_EMP
 
 const state = (
   { saveState }: DesignerPage,
-  name: 'saved' | 'unreadable' | 'gone' | 'closed' | 'changed',
+  name: 'saved' | 'unreadable' | 'refused' | 'gone' | 'closed' | 'changed',
 ): Locator => saveState.getByText(label(`app:disk.${name}`, { file }));
 
 async function open({ url }: WorkingCopy, page: Page): Promise<DesignerPage> {
@@ -164,6 +164,42 @@ test('edits wait while the file is broken or deleted', async ({ copy, page }) =>
   await dialog.getByRole('button', namedBy('app:diskGone.create')).click();
   await expect(state(designer, 'saved')).toBeVisible();
   expect(copy.read()).toBe(whole);
+});
+
+test('an edit that would lose a comment waits in the browser, and an agent gets an error', async ({
+  copy,
+  page,
+}) => {
+  const commented = copy.committed.replace(/members: \[[^,]*,/, '$& # active\n     ');
+  copy.write(commented);
+  const reason = /line \d+: the edit would lose this comment/;
+  const agent = await connectAgent(copy.folder);
+  try {
+    const answer = await agent.call('design', { file, remove: ['lb-2'] });
+    expect(answer).toMatchObject({ isError: true, text: expect.stringMatching(reason) });
+  } finally {
+    await agent.client.close();
+  }
+
+  const designer = await open(copy, page);
+  const dialog = page.getByRole('dialog');
+  await designer.canvas.shape('host', 'lb-2').getByText('lb-2').first().click();
+  await page.keyboard.press('Delete');
+  await expect(dialog).toContainText(reason);
+  await expect(dialog.getByRole('button', namedBy('app:diskChanged.mine'))).toBeHidden();
+  await page.keyboard.press('Escape');
+  await expect(state(designer, 'refused')).toBeVisible();
+  await page.keyboard.press('ControlOrMeta+s');
+  await expect(dialog).toContainText(reason);
+  await page.reload();
+  await expect(dialog).toContainText(reason);
+  expect(copy.read()).toBe(commented);
+
+  copy.write(copy.committed.replace(/members: \[/, '# active first\n    $&'));
+  await expect(state(designer, 'saved')).toBeVisible();
+  await expect(dialog).toBeHidden();
+  expect(copy.read()).toContain('# active first');
+  expect(copy.read()).not.toContain('name: lb-2');
 });
 
 test('edits that never reached the file are there when it is opened again', async ({

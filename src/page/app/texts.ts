@@ -22,6 +22,7 @@ export const texts = {
     asks: 'Save to {file}',
     changed: '{file} changed on disk',
     unreadable: '{file} cannot be read',
+    refused: 'Edits not saved to {file}',
     gone: '{file} is missing',
     closed: 'Not connected to {file}',
     failed: 'Could not save to {file}',
@@ -37,6 +38,8 @@ export const texts = {
     title: '{file} cannot be read',
     text: '{reason} The design here stays as it is. Quorate reads the file again as soon as it changes.',
   },
+  diskRefused:
+    '{reason} Your edits stay in this browser. Quorate tries again as soon as the file or the design changes.',
   diskGone: {
     text: 'The file was moved or deleted. Your edits stay in this browser, and are saved as soon as the file is back.',
     create: 'Create the file again',

@@ -82,6 +82,7 @@ export interface DiskState {
    * - `asks`: the browser needs permission again.
    * - `changed`: both file and design changed.
    * - `unreadable`: the file is missing or contains no design, perhaps only for a moment.
+   * - `refused`: the edits cannot be written without a loss, for example of a comment.
    * - `gone`, `closed`: a file of `quorate open` was deleted, or the command has stopped.
    */
   readonly state:
@@ -90,10 +91,11 @@ export interface DiskState {
     | 'asks'
     | 'changed'
     | 'unreadable'
+    | 'refused'
     | 'gone'
     | 'closed'
     | 'failed';
-  /** Why the file is unreadable. */
+  /** Why the file is unreadable, or the edits are refused. */
   readonly reason?: Message;
 }
 

@@ -9,7 +9,7 @@ import { texts } from '../texts.ts';
 
 /**
  * Lets the user choose between the design and its file: both were changed, or the file cannot be
- * read or reached.
+ * read, edited or reached.
  */
 export function DiskChangedDialog({ disk }: { disk: Disk | null }): ReactElement {
   const t = useTexts(texts);
@@ -30,12 +30,15 @@ export function DiskChangedDialog({ disk }: { disk: Disk | null }): ReactElement
   const showErrorOf = (act: Promise<void>): void => {
     act.catch((error: unknown) => setProblem(say(diskErrorMessage(error))));
   };
-  const [title, text] =
-    state === 'gone' || state === 'closed'
-      ? [t(`disk.${state}`, { file }), t(state === 'gone' ? 'diskGone.text' : 'diskClosed')]
-      : reason === undefined
-        ? [t('diskChanged.title', { file }), t('diskChanged.text')]
-        : [t('diskUnreadable.title', { file }), t('diskUnreadable.text', { reason: say(reason) })];
+  const [title, text] = ((): [string, string] => {
+    if (state === 'gone') return [t('disk.gone', { file }), t('diskGone.text')];
+    if (state === 'closed') return [t('disk.closed', { file }), t('diskClosed')];
+    if (reason === undefined) return [t('diskChanged.title', { file }), t('diskChanged.text')];
+    const why = { reason: say(reason) };
+    return state === 'refused'
+      ? [t('disk.refused', { file }), t('diskRefused', why)]
+      : [t('diskUnreadable.title', { file }), t('diskUnreadable.text', why)];
+  })();
   return (
     <Dialog
       size="s"
@@ -50,7 +53,7 @@ export function DiskChangedDialog({ disk }: { disk: Disk | null }): ReactElement
               {t('diskChanged.theirs')}
             </Button>
           )}
-          {state !== 'closed' && (
+          {state !== 'closed' && state !== 'refused' && (
             <Button onClick={() => showErrorOf(resolveConflict('mine'))}>
               {t(state === 'gone' ? 'diskGone.create' : 'diskChanged.mine')}
             </Button>

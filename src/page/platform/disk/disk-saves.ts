@@ -76,6 +76,8 @@ interface Memory {
   seen?: string | undefined;
   /** The design for which {@link seen} was already reported as a problem. */
   reported?: Topology | undefined;
+  /** The text of the file and the design, when the design could last not be written into it. */
+  refused?: { readonly text: string; readonly topology: Topology };
   readonly earlier: EarlierTexts;
 }
 
@@ -181,14 +183,21 @@ export function startDiskSaves(
     };
     // Nothing changed, for example when the user only returned to this tab.
     if (own.synced?.topology === topology && own.synced.text === text) return markSynced(text);
+    if (
+      told?.state === 'refused' &&
+      own.refused?.topology === topology &&
+      own.refused.text === text
+    )
+      return scheduleSync(diskDelay);
     if (!(await isStored()) || documentStore.getState().topology !== topology) {
       return scheduleSync(steadyDelay);
     }
     const kept = { name, text, known: file.texts, topology };
     const standing = await compare(kept);
     if (isOtherDesign()) return;
-    if (standing.kind === 'unreadable')
-      return report({ state: 'unreadable', reason: standing.message });
+    if (standing.kind === 'refused') own.refused = { text, topology };
+    if (standing.kind === 'unreadable' || standing.kind === 'refused')
+      return report({ state: standing.kind, reason: standing.message });
     if (standing.kind === 'same') {
       if (!sameValue(file.texts, [text])) await storeFileRecord({ ...file, texts: [text] });
       // Report an external change here too if another tab loaded it first and passed it on to this
