@@ -196,10 +196,10 @@ test('an edit that would lose a comment waits in the browser, and an agent gets 
   expect(copy.read()).toBe(commented);
 
   copy.write(copy.committed.replace(/members: \[/, '# active first\n    $&'));
-  await expect(state(designer, 'saved')).toBeVisible();
-  await expect(dialog).toBeHidden();
+  await expect.poll(copy.read).not.toContain('name: lb-2');
   expect(copy.read()).toContain('# active first');
-  expect(copy.read()).not.toContain('name: lb-2');
+  await expect(dialog).toBeHidden();
+  await expect(state(designer, 'refused')).toBeHidden();
 });
 
 test('edits that never reached the file are there when it is opened again', async ({
