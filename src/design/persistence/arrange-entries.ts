@@ -9,7 +9,7 @@ export type Arranged =
   | { readonly at: undefined; readonly print: (column: number) => string };
 
 /** The range of `text`, with `splices` applied. They must be in order. */
-export function spliced(text: string, { from, to }: Range, splices: readonly Splice[]): string {
+export function withSplices(text: string, { from, to }: Range, splices: readonly Splice[]): string {
   let at = from;
   const pieces = splices.map(([start, end, put]) => {
     const piece = `${text.slice(at, start)}${put}`;
@@ -46,7 +46,7 @@ export function arrangeInBrackets(
     const own = commas[each.at ?? 0];
     const comma = i === 0 ? '' : (own && text.slice(own.from, own.to)) || ', ';
     if (each.at === undefined) return `${comma}${each.print(0)}`;
-    return `${comma}${spliced(text, { from: each.entry.start, to: each.entry.end }, each.edits)}`;
+    return `${comma}${withSplices(text, { from: each.entry.start, to: each.entry.end }, each.edits)}`;
   });
   return { splice: [from, to, pieces.join('')], unowned };
 }
@@ -72,7 +72,7 @@ export function arrangeOnLines(
     if (each.at === undefined) return `${margin}${each.print(column)}${comma}\n`;
     const [had, { end }] = [commaAfter(each.entry), each.entry];
     const fix: Splice[] = had.trim() === comma ? [] : [[end, end + had.length, comma]];
-    const copied = spliced(text, lines[each.at]!, [...each.edits, ...fix]);
+    const copied = withSplices(text, lines[each.at]!, [...each.edits, ...fix]);
     return each.at === 0 && followsDash ? `${margin}${copied}` : copied;
   });
   const gaps = lines.map((own, at) => text.slice(lines[at - 1]?.to ?? own.from, own.from));

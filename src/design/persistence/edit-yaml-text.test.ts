@@ -26,6 +26,7 @@ describe('a removed item', () => {
   it.each([
     ['leaves a heading', ['  # workers', `${a} # own`, b], ['  # workers', b]],
     ['takes a more indented comment', [a, '    # own', '  # next', b], ['  # next', b]],
+    ['leaves a heading above a comment', ['  # all', a, '  # b', b, c], ['  # all', '  # b', b, c]],
     ['takes its comment if each has one', ['  # a', a, '  # b', b], ['  # b', b]],
     [
       'leaves a ruled heading',
