@@ -31,7 +31,8 @@ repository() {
   gpg --armor --export >$folder/repodata/repomd.xml.key
 } >/dev/null 2>&1
 repository old/core:/stable:/v1.35/rpm '1.35.2 1.35.3' kubelet kubeadm kubectl cri-tools
-repository new/core:/stable:/v1.36/rpm 1.36.2 kubeadm
+repository new/core:/stable:/v1.36/rpm 1.36.2 kubeadm kubelet kubectl
+repository part/core:/stable:/v1.36/rpm 1.36.2 kubeadm
 mkdir /run/www/new/core:/stable:/v1.35
 cp -r /run/www/old/core:/stable:/v1.35/rpm /run/www/new/core:/stable:/v1.35/
 repository system '1.6.0 2.1.4' containerd.io
@@ -80,11 +81,11 @@ done`,
   it('installs from the mirror, keeps the version, and upgrades from another mirror', async () => {
     const running = design('1.35.2', 'old');
     const { plan } = planWithTexts(running, design('1.36.2', 'new'));
-    const lines = plan.steps.flatMap(({ run }) =>
-      run.flatMap((item) => ('commands' in item ? item.commands : [])),
+    const lines = plan.steps.flatMap(({ run, check }) =>
+      [...run, ...check].flatMap((item) => ('commands' in item ? item.commands : [])),
     );
-    const [change, upgrade] = ['makecache', 'kubeadm-1.36'].map((word) =>
-      lines.find((line) => line.includes(word))?.replace(/ &&$/, ''),
+    const [check, change, upgrade] = ['check', 'source', 'install'].map((action) =>
+      lines.find((line) => line.includes(`sh -s ${action} `))?.replace(/ &&$/, ''),
     );
     const unpacked = unpackBundle(running);
     const overlay = path.join(unpacked.folder, '../rocky');
@@ -98,6 +99,9 @@ cd ${unpacked.folder}
 sh -s <tools/packages.sh
 dnf upgrade -y
 installed
+if ${check?.replace('/new/', '/part/')}; then exit 1; fi
+${check}
+grep -q old/core:/stable:/v1.35 /etc/yum.repos.d/kubernetes.repo
 ${change}
 rm -r /run/www/old
 ${upgrade}
@@ -107,6 +111,7 @@ installed
     );
     unpacked.remove();
     expect(status, `${stdout}${stderr}`).toBe(0);
+    expect(stderr).toContain('this node cannot get kubeadm, kubelet and kubectl 1.36.2');
     expect(stdout.match(/(?<=^installed: ).*\S/gm)).toEqual([
       'containerd.io-2.1.4 kubelet-1.35.2 kubeadm-1.35.2',
       'containerd.io-2.1.4 kubelet-1.35.2 kubeadm-1.36.2',

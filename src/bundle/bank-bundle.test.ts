@@ -59,7 +59,7 @@ it('keeps all traffic inside the cluster away from the proxy', () => {
 });
 
 it('downloads through the proxy on every host', () => {
-  const lines = uniqueMatches(/^.*\.\/on .*(?:github\.com|apt-get).*$/gm);
+  const lines = uniqueMatches(/^.*\.\/on .*(?:github\.com|node-packages\.sh).*$/gm);
   expect(lines.length).toBeGreaterThan(2);
   for (const line of lines) expect(line).toContain('. /etc/http-proxy.env');
 });

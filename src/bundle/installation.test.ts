@@ -80,7 +80,7 @@ no_proxy=${exceptions}
   }
   expect(file('master-1/install-functions.sh')).toContain('then . ./etc/http-proxy.env; fi\n');
   expect(file('checks/downloads.sh')).toContain('reach_registry https://registry.k8s.io/v2/ ');
-  expect(file('RUNBOOK.md')).toContain('. /etc/http-proxy.env && set +a && if [ -e');
+  expect(file('RUNBOOK.md')).toContain('. /etc/http-proxy.env && set +a && sh -s install ');
   expect(file('RUNBOOK.md')).toMatch(/flannel.sh \| \.\/on master-1/);
   expect(file('all/all.yml')).toContain('additional_no_proxy: .example.com,192.168.0.0/16\n');
   expect(notes).toContainEqual(expect.stringContaining('skipped: a"; reboot #'));

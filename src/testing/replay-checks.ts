@@ -45,7 +45,7 @@ export function remoteCommands(line: string): { name: string; command: string }[
  */
 const values: readonly { readonly sets: RegExp; readonly asks: RegExp }[] = [
   { sets: /#--etcd-servers=(https[^#\s]+)#/, asks: /--etcd-servers=\/\/p.* -xF "(\S+)"/ },
-  { sets: /"kubeadm=(\d+\.\d+)/, asks: /gitVersion\.\*v(\d+\.\d+)/ },
+  { sets: /sh -s install (\d+\.\d+)\S* kubeadm/, asks: /gitVersion\.\*v(\d+\.\d+)/ },
   { sets: /^'sh -s (\d[\d.]+)'/, asks: /endpoint status \| grep -F \S+ (\d[\d.]+),/ },
   { sets: /(cp) \S+kube-vip\.yaml/, asks: /cmp \S+kube-vip\.yaml/ },
   {
@@ -66,7 +66,7 @@ export class Settings {
       const [, value] = sets.exec(command) ?? [];
       if (value !== undefined) this.#known.set(`${host} ${at}`, value);
     }
-    const [, kubelet] = /"kubelet=(\d+\.\d+)/.exec(command) ?? [];
+    const [, kubelet] = /sh -s install (\d+\.\d+)\S* kubelet/.exec(command) ?? [];
     if (kubelet !== undefined) this.#known.set(`${host} kubelet`, kubelet);
   }
 

@@ -108,7 +108,9 @@ it('upgrades by one minor version at most', () => {
   design.cluster.kubernetesVersion = '1.33.4';
   const { isDone, calls } = runChapter(design, 'Upgrade', { version: '1.34.3' });
   expect(isDone).toBe(true);
-  expect(calls).toContainEqual(expect.stringMatching(/^master-3 version=1\.34\.3 .*apt-mark hold/));
+  expect(calls).toContainEqual(
+    expect.stringMatching(/^master-3 version=1\.34\.3 .*sh -s install /),
+  );
   expect(runChapter(design, 'Upgrade', { version: '1.35.0' })).toMatchObject({
     isDone: false,
     calls: [''],

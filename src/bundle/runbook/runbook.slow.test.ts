@@ -231,25 +231,25 @@ describe('runbook for a running cluster', () => {
     const step = later(design).get('Upgrade') ?? '';
     const lines = Array.from(
       step.matchAll(
-        /^(?:retry )?\.\/on (\S+) .*?(kubeadm upgrade \w+|drain|uncordon|kube\w+=\$version)/gm,
+        /^(?:retry )?\.\/on (\S+) .*?(kubeadm upgrade \w+|drain|uncordon|"\$version" kube\w+)/gm,
       ),
       ([, host, what]) => `${host} ${what}`,
     );
     expect(lines).toEqual([
-      'master-1 kubeadm=$version',
+      'master-1 "$version" kubeadm',
       'master-1 kubeadm upgrade apply',
-      'master-2 kubeadm=$version',
+      'master-2 "$version" kubeadm',
       'master-2 kubeadm upgrade node',
       'master-1 drain',
-      'master-1 kubelet=$version',
+      'master-1 "$version" kubelet',
       'master-1 uncordon',
       'master-1 drain',
-      'master-2 kubelet=$version',
+      'master-2 "$version" kubelet',
       'master-1 uncordon',
       'master-1 drain',
-      'worker-1 kubeadm=$version',
+      'worker-1 "$version" kubeadm',
       'worker-1 kubeadm upgrade node',
-      'worker-1 kubelet=$version',
+      'worker-1 "$version" kubelet',
       'master-1 uncordon',
     ]);
   });

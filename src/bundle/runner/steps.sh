@@ -116,7 +116,7 @@ follow() {
             *etcdctl*) doing=doesEtcd ;;
             *'kubeadm upgrade'*) doing=doesUpgrade ;;
             *' drain '*) doing=doesDrain; hosts=$(say "$what" | sed 's/.* --timeout=[^ ]* //; s/;.*//') ;;
-            run*apt-get*install*) doing=doesPackages ;;
+            run*'sh -s install '*) doing=doesPackages ;;
             run* | mend*) if [ "$gives" = programs ]; then doing=doesPackages; else continue; fi ;;
             *) continue ;;
         esac

@@ -71,8 +71,8 @@ it('changes the package source before an upgrade', () => {
   );
   expect(plan.steps[1]?.kind).toBe('change-package-source');
   expect(steps('change-package-source')[0]).toMatchObject({
-    run: expect.stringContaining(`#${packageSource}/core:/stable:/`),
-    undo: expect.stringContaining('#https://pkgs.k8s.io/core:/stable:/'),
+    run: expect.stringContaining(`source ${packageSource}/core:/stable:`),
+    undo: expect.stringContaining('source https://pkgs.k8s.io/core:/stable:'),
   });
 });
 

@@ -64,3 +64,14 @@ it('tells an old host from the new one that takes its name', () => {
   expect(script).toContain('./on master-3 --send');
   expect(scriptOf(stackedDesign(3), to, 'on')).toContain('master-3) address=10.0.0.29 ');
 });
+
+it.each([
+  [{ kubernetesVersion: '1.34.9' }, true],
+  [{ packageSource: 'https://mirror.example.com/k8s' }, true],
+  [{ auditLog: true }, false],
+])('has node-packages.sh only if a step needs it: %o', (settings, isNeeded) => {
+  const [from, to] = [stackedDesign(3), stackedDesign(3)];
+  from.cluster.kubernetesVersion = '1.34.1';
+  to.cluster = { ...from.cluster, ...settings };
+  expect(scriptOf(from, to, 'tools/node-packages.sh') !== undefined).toBe(isNeeded);
+});

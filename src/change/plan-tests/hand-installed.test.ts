@@ -129,7 +129,10 @@ it('asks an old kubeadm only about its ConfigMap, and about the design after the
   from.cluster.kubernetesVersion = '1.30.14';
   to.cluster.kubernetesVersion = '1.31.14';
   const { steps } = planWithTexts(from, to);
-  expect(steps('prepare')[0]?.check.match(/sh -s [\w-]+/g)).toEqual(['sh -s cluster']);
+  expect(steps('prepare')[0]?.check.match(/sh -s [\w-]+/g)).toEqual([
+    'sh -s check',
+    'sh -s cluster',
+  ]);
   expect(steps('install-files').at(-1)?.run).toMatch(/sh -s files-\d[^]*upload-config/);
   // `--from 2` skips only the dry runs, because they end step 1. No later step offers it.
   expect(steps('prepare')[0]?.check).toMatch(

@@ -75,3 +75,21 @@ it('is silent about containerd between patches', () => {
   );
   expect(step?.run).not.toContain('containerd');
 });
+
+it('asks the present nodes in step 1 for each version, with the source and proxy of the target', () => {
+  const to = stackedDesign(5);
+  const packageSource = 'https://mirror.example.com/k8s';
+  const httpProxy = 'http://proxy.example.com:3128';
+  Object.assign(to.cluster, { kubernetesVersion: '1.34.9', packageSource, httpProxy });
+  const [first] = planWithTexts(designAtVersion('1.32.13'), to).steps('prepare');
+  const asked = first?.check.matchAll(
+    /--input (\S+) .*proxy\.example.* sh -s check (\S+) ([^']+)/g,
+  );
+  expect(Array.from(asked ?? [], (found) => found.slice(1))).toEqual(
+    ['1.33.13', '1.34.9'].map((release) => [
+      'master-1,master-2,master-3',
+      release,
+      `${packageSource}/core:/stable:`,
+    ]),
+  );
+});
