@@ -27,7 +27,7 @@ import {
   type ConfigStep,
   type NodeSteps,
 } from './placed-steps.ts';
-import { endpointCheckSteps } from './balancer-steps.ts';
+import { endpointCheckSteps } from './endpoint-checks.ts';
 
 const texts = localizedTexts({
   tokens:
