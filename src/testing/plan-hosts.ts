@@ -32,14 +32,26 @@ systemctl() (
 )
 install() { cp "$7" "$8" && chmod "$2" "$8"; }
 nginx() { [ "$1" != -T ] || cat /etc/nginx/nginx.conf; }
-for name in check_host check_network install_missing has_settings haproxy keepalived nft curl sysctl modprobe ip sleep; do eval "$name() { :; }"; done
+for name in check_host check_network install_missing has_settings haproxy keepalived curl sysctl modprobe ip sleep; do eval "$name() { :; }"; done
+nft() { [ "$*" != '-f -' ] || cat >>"$ROOT/home/nft-input"; }
+if [ -e "$ROOT/lacks-nft" ]; then
+  nft() { return 127; }
+  command() { [ "$2" != nft ] && type "$2"; }
+  install_missing() { case " $* " in *' nft '*) unset -f command; nft() { :; } ;; esac; }
+fi
 for name in has_firewalld has_ufw has_selinux; do eval "$name() { false; }"; done
 `;
 
+const playedCommands =
+  /install\.sh(?! --dry)|(?:--now|stop) (?:keepalived|haproxy|nginx)|k8s-ha-firewall|\.peers/;
+
 const configs: readonly string[] = Object.values(balancerConfigPaths);
 
-/** Who set up the hosts. With `extended`, the operator has added to Quorate's configs. */
-export type HostOrigin = 'quorate' | 'handwritten' | 'extended';
+/**
+ * Who set up the hosts. With `extended`, the operator has added to Quorate's configs. `copied` hosts
+ * have the files of “Config files”, but neither run the firewall rules nor have nft.
+ */
+export type HostOrigin = 'quorate' | 'handwritten' | 'extended' | 'copied';
 
 export function hostsForPlan(from: Topology, to: Topology, origin: HostOrigin) {
   const root = fs.mkdtempSync(path.join(tmpdir(), 'quorate-plan-'));
@@ -63,12 +75,14 @@ export function hostsForPlan(from: Topology, to: Topology, origin: HostOrigin) {
       write(name, file);
   }
   for (const { id, name } of from.hosts) {
-    if (origin !== 'handwritten') write(name, markFile, 'kubernetes\n');
+    if (origin === 'copied') write(name, 'lacks-nft');
+    if (origin === 'quorate' || origin === 'extended') write(name, markFile, 'kubernetes\n');
     for (const [file, text] of Object.entries(filesOfHost(from, id))) {
       const isConfig = configs.includes(file);
       if (!file.startsWith('/') || (origin === 'handwritten' && !isConfig)) continue;
       const own = {
         quorate: text,
+        copied: text,
         handwritten: text.replace(/.*/, ''),
         extended: `${text}include shop\n`,
       };
@@ -76,6 +90,7 @@ export function hostsForPlan(from: Topology, to: Topology, origin: HostOrigin) {
       const unit = isConfig
         ? file.split('/')[2]
         : /k8s-ha-firewall.service|etcd-backup.timer/.exec(file)?.[0];
+      if (origin === 'copied' && !isConfig) continue;
       for (const state of unit ? ['running', 'enabled'] : []) write(name, `${state}/${unit}`);
     }
   }
@@ -95,14 +110,17 @@ export function hostsForPlan(from: Topology, to: Topology, origin: HostOrigin) {
       write(host, `home/${host}${localise(host, inside)}`, text);
     }
   };
-  /** Runs the commands that install files or stop a load balancer. Returns what the first failing one prints. */
+  /** Runs the `playedCommands` among `lines`. Returns what the first failing one prints. */
   const failureOf = (lines: readonly string[]): string | undefined => {
+    let output = '';
     for (const line of lines) {
+      // The only pipe that matters gives a host what the line before has printed.
+      const input = line.startsWith('echo "$states" |') ? output : '';
+      output = '';
       const [, receiver, folder] = /^\.\/on (\S+) --send (\S+)/.exec(line) ?? [];
       if (receiver && folder) upload(receiver, folder);
       for (const { name, command } of remoteCommands(line)) {
-        if (!/install\.sh(?! --dry)|(?:--now|stop) (?:keepalived|haproxy|nginx)/.test(command))
-          continue;
+        if (!playedCommands.test(command)) continue;
         write(name, 'home/.keep');
         const { status, stdout, stderr } = spawnSync(
           'sh',
@@ -110,17 +128,20 @@ export function hostsForPlan(from: Topology, to: Topology, origin: HostOrigin) {
           {
             cwd: path.join(root, name, 'home'),
             env: { PATH: '/usr/bin:/bin', ROOT: path.join(root, name) },
+            input,
             encoding: 'utf8',
             timeout: 240_000,
           },
         );
         if (status !== 0) return `${name}: ${command}\n${stdout}${stderr}`;
+        output += stdout;
       }
     }
     return undefined;
   };
   return {
     plan,
+    read,
     write,
     /** Carries out a part of a step. The operator edits nothing, and confirms every edit. */
     carryOut(items: readonly PlanItem[]): string | undefined {

@@ -43,7 +43,7 @@ const shapes: fc.Arbitrary<Shape> = fc.record({
   routerId: fc.constantFrom(51, 77, 0),
   httpProxy: fc.constantFrom('', httpProxy),
 });
-const origins = fc.constantFrom<HostOrigin>('quorate', 'handwritten', 'extended');
+const origins = fc.constantFrom<HostOrigin>('quorate', 'handwritten', 'extended', 'copied');
 
 const changedKeys = (a: Record<string, string>, b: Record<string, string>): string[] =>
   Object.keys({ ...a, ...b }).filter((key) => a[key] !== b[key]);
@@ -70,7 +70,11 @@ it('a step changes only what it names, and its rollback leaves files and service
         return { step, before };
       });
       const operators = changedKeys(start, hosts.state()).filter(
-        (key) => origin !== 'quorate' && key in start && /haproxy|nginx|keepalived/.test(key),
+        (key) =>
+          origin !== 'quorate' &&
+          origin !== 'copied' &&
+          key in start &&
+          /haproxy|nginx|keepalived/.test(key),
       );
       expect(operators).toEqual([]);
       const existing = designOfShape(from).hosts.map(({ name }) => name);
@@ -78,6 +82,8 @@ it('a step changes only what it names, and its rollback leaves files and service
         (key) => /firewall|timer/.test(key) && existing.includes(key.split(' ')[0] ?? ''),
       );
       expect(origin === 'handwritten' ? turnedOn : []).toEqual([]);
+      const started = turnedOn.filter((key) => / \/(?:running|enabled)\//.test(key));
+      expect(origin === 'copied' ? started : []).toEqual([]);
       for (const { step, before } of done.toReversed()) {
         expect(hosts.carryOut(step.undo)).toBeUndefined();
         expect(changedKeys(before, hosts.state())).toEqual([]);
@@ -90,6 +96,7 @@ it('a step changes only what it names, and its rollback leaves files and service
         [{}, { masters: 2, httpProxy }, 'quorate'],
         [{}, { software: 'nginx', routerId: 77 }, 'quorate'],
         [{ routerId: 0 }, {}, 'handwritten'],
+        [{ routerId: 0 }, { masters: 2 }, 'copied'],
         [{}, { routerId: 0, balancers: 1 }, 'extended'],
       ],
     },

@@ -8,6 +8,7 @@ import { joinWithSpaces } from '../../report/blocks/inline.ts';
 import type { NamedChange, PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../plan-draft.ts';
 import { reversedEditLines } from './config-edit.ts';
+import { askFirewallPeers, peerStatesFile } from './first-firewall.ts';
 import { hostChangeOf } from './host-change.ts';
 import type { PlannedHostChange } from './part-change.ts';
 import { balancerConfigPaths, isBalancerProgram } from './host-parts.ts';
@@ -34,7 +35,7 @@ export function installScriptCall(
 
 export interface InstallItems {
   readonly changes: readonly NamedChange[];
-  /** The operator's edits, which come before any install.sh, and before any rollback. */
+  /** What comes before any install.sh, and before any rollback, such as the operator's edits. */
   readonly edits: readonly PlanItem[];
   readonly undoEdits: readonly PlanItem[];
   readonly undo: readonly PlanItem[];
@@ -63,7 +64,12 @@ export function planHostChanges(
   );
   return {
     changes: hosts.flatMap(({ host }) => known.get(host.id) ?? []).flatMap(namedChangesOf),
-    edits: added.flatMap((change) => editTasks(change, folder, false)),
+    edits: added.flatMap((change) => [
+      ...editTasks(change, folder, false),
+      ...(change.parts.some(({ onlyWith }) => onlyWith === peerStatesFile(draft, design))
+        ? askFirewallPeers(draft, design, change.at)
+        : []),
+    ]),
     undoEdits: added.flatMap((change) => editTasks(change, folder, true)),
     undo: added.map(({ at }) => stepCommands(...installScriptCall(at, folder, '--undo'))),
   };

@@ -70,7 +70,15 @@ drop_backups() {
 close_record() { if [ "$dry_run" = no ]; then drop_backups; : >"$saved/done"; fi; }
 
 # keep_unless_exported PART FILE: FILE must have the header of Quorate, or be the mark of the cluster.
+# A file NAME.peers must say that all other hosts run the part.
 keep_unless_exported() {
+    case $2 in *.peers)
+        if grep -qsx running "$2" && ! grep -qx stopped "$2"; then return; fi
+        kept="$kept $1"
+        say "left alone, because other hosts do not run it: $1"
+        return
+        ;;
+    esac
     if grep -qs '^# Made by Quorate' "$2"; then return; fi
     case $2 in */quorate/cluster) [ ! -s "$2" ] || return 0 ;; esac
     kept="$kept $1"
@@ -251,12 +259,13 @@ wait_for_checks() {
     done
 }
 
+unload_rules() { case $1 in *.nft) grep -s '^delete table' "$1" | nft -f - 2>/dev/null || : ;; esac; }
 restore_file() {
     if [ -e "$saved$1" ]; then
         mkdir -p "${1%/*}"
         cp -p "$saved$1" "$1"
     elif [ -e "$1" ]; then
-        case $1 in *.nft) grep '^delete table' "$1" | nft -f - 2>/dev/null || : ;; esac
+        unload_rules "$1"
         rm "$1"
     fi
 }
@@ -264,6 +273,10 @@ roll_back() {
     rm -f "$saved/done"
     # keepalived stops before its load balancer, so that the VIP moves first.
     sed -n '1!G;h;$p' "$saved/services" | while read -r unit ran started; do
+        # The rules outlast their unit, and a copy of the config files may have brought their files before.
+        if [ "$ran $unit" = 'stopped k8s-ha-firewall.service' ] && is_running "$unit"; then
+            while read -r path; do unload_rules "$path"; done <"$saved/paths"
+        fi
         if [ "$ran" = stopped ]; then systemctl stop "$unit" || ! is_running "$unit" || die "$unit does not stop"; fi
         if [ "$started" = disabled ] && is_enabled "$unit"; then systemctl disable "$unit"; fi
     done

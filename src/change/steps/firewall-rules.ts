@@ -1,7 +1,10 @@
+import { firewallUnit as unit, firewallUnitPath } from '../../bundle/firewall.ts';
 import { stepCommands, stepText, byHand } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { onAll, onHost } from '../../bundle/shell/remote.ts';
+import { shortTopologyHash } from '../../design/persistence/topology-hash.ts';
+import { rollbackFolder } from '../change-plan.ts';
 import type { PlanDraft } from '../plan-draft.ts';
 
 /** Roles whose firewall rules protect etcd. Each has its own nftables table. */
@@ -9,7 +12,8 @@ type GuardedRole = 'master' | 'etcd';
 
 const nftTableName = (role: GuardedRole | 'lb'): string => `k8s_ha_${role}`;
 
-const unit = 'k8s-ha-firewall.service';
+/** A host with only a copy of the config files may lack nft, and then has no table. */
+const withoutNft = '! command -v nft >/dev/null';
 
 /**
  * Adds the nftables table before deleting it, so that the command also succeeds if it does not
@@ -51,7 +55,7 @@ export function removeRoleFirewall(draft: PlanDraft, at: SiteHost, role: Guarded
   return [
     onHost(
       at,
-      `if [ -e /etc/systemd/system/${unit} ]; then nft "${deleteNftTable(role)}"; systemctl disable ${unit}; fi`,
+      `if [ -e ${firewallUnitPath} ]; then ${withoutNft} || nft "${deleteNftTable(role)}"; systemctl disable ${unit}; fi`,
     ),
   ];
 }
@@ -68,19 +72,30 @@ export function removeFirewall(draft: PlanDraft): void {
   if (hasHostFirewall(draft) || hosts.length === 0) return;
   const tables = (['lb', 'master', 'etcd'] as const).map(deleteNftTable).join('; ');
   const runIfRulesExist = (remote: string) =>
-    stepCommands(onAll(hosts, `if [ -e /etc/systemd/system/${unit} ]; then ${remote}; fi`));
+    stepCommands(onAll(hosts, `if [ -e ${firewallUnitPath} ]; then ${remote}; fi`));
+  // The verbs of systemctl that bring back the state before the step. A second attempt keeps them.
+  const record = `${rollbackFolder}/${shortTopologyHash(draft.goal)}.firewall`;
+  const save = `mkdir -p -m 700 ${rollbackFolder} && { ! systemctl is-enabled --quiet ${unit} || echo enable; ! systemctl is-active --quiet ${unit} || echo start; } >>${record}`;
   draft.add({
     kind: 'remove-firewall',
     title: message({ en: 'Remove the firewall rules' }),
     hosts: hosts.map(({ host }) => host.id),
     run: [
       byHand({ en: 'Protect etcd (ports 2379 and 2380) in another way first.' }),
-      runIfRulesExist(`systemctl disable --now ${unit} && nft "${tables}"`),
+      runIfRulesExist(
+        `${save} && systemctl disable --now ${unit} && { ${withoutNft} || nft "${tables}"; }`,
+      ),
     ],
     check: [
       stepText({ en: 'No host has a table of these rules.' }),
-      runIfRulesExist('tables=$(nft list tables) && ! echo "$tables" | grep k8s_ha_'),
+      runIfRulesExist(
+        `${withoutNft} || { tables=$(nft list tables) && ! echo "$tables" | grep k8s_ha_; }`,
+      ),
     ],
-    undo: [runIfRulesExist(`systemctl enable --now ${unit}`)],
+    undo: [
+      runIfRulesExist(
+        `for verb in $(cat ${record} 2>/dev/null); do systemctl $verb ${unit} || exit; done; rm -f ${record}`,
+      ),
+    ],
   });
 }

@@ -42,6 +42,12 @@ ruleTester(rule, {
       fixed: ({ network }) => expect(network.hostFirewall).toBe(true),
     },
     {
+      name: 'another installer, whose files have no rules for etcd',
+      topology: withFirewalls({ hostFirewall: false }).cluster({ installer: 'kubespray' }),
+      diagnostics: [{ messageId: 'unfiltered', severity: 'error' }],
+      fix: 'none',
+    },
+    {
       name: 'no firewall rules, and a firewall that blocks only one of the two ports',
       topology: withFirewalls({
         hostFirewall: false,
