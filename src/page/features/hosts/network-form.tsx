@@ -7,6 +7,7 @@ import {
   planTypedNetwork,
   realNetworksOf,
 } from '../../../design/commands/series/typed-network.ts';
+import { onlySiteOf } from '../../../design/commands/series/next-address.ts';
 import { nameOf } from '../../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { useEdit } from '../../platform/react/edit.ts';
@@ -30,6 +31,8 @@ interface NetworkField {
   readonly key: string;
   readonly cidr: string;
   readonly isAssumed?: boolean;
+  /** The only site that uses the network, or the location of `group`. */
+  readonly location: string | undefined;
   readonly group?: AddressGroup;
 }
 
@@ -45,10 +48,12 @@ function networkFields(index: TopologyIndex, readOnly: boolean): readonly Networ
       key: cidr,
       cidr,
       isAssumed: !declared,
+      location: onlySiteOf(index, cidr),
     })),
     ...(readOnly ? [] : groupsWithoutNetwork(index)).map((group) => ({
       key: `of ${group.location}`,
       cidr: '',
+      location: group.location,
       group,
     })),
   ];
@@ -128,10 +133,10 @@ export function NetworkForm({ onPreview, onSuggested }: NetworkFormProps): React
       }}
     >
       <span aria-hidden>{t('network.title')}</span>
-      {fields.map(({ key, cidr, isAssumed = false, group }, at) => {
+      {fields.map(({ key, cidr, isAssumed = false, location, group }, at) => {
         const isTyped = typed?.key === key;
         const others = group && fields.length > 1 ? t('network.others') : undefined;
-        const name = group?.location === undefined ? others : nameOf(index, group.location);
+        const name = location === undefined ? others : nameOf(index, location);
         const gapLabel = name === undefined ? t('network.title') : t('network.of', { name });
         return (
           // The key is the position, so that the field keeps the focus when its network changes.
