@@ -116,7 +116,9 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     await choose(label('app:actions.show-hosts'));
     const fill = designer.hostsCell('Network');
     await expect(fill).toBeVisible();
-    await walkTo(fill, 'Tab');
+    await walkTo(designer.hostsCell('Cluster name'), 'Tab');
+    await press('Control+End');
+    await walkTo(fill, 'Shift+Tab');
     await keyboard.type('10.0.0.0/24\n');
     await expect(designer.hostsCell('Interface of lb-1')).toBeFocused();
     await keyboard.type('ens192\n');

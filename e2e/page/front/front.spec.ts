@@ -3,7 +3,7 @@ import { expect, test } from '../../support/fixtures.ts';
 import { bytesOf } from '../../support/pages/designer-page.ts';
 import { readZip } from '../../support/zip.ts';
 
-test('AWS in three named zones is green after ten actions, and its zip has Terraform', async ({
+test('AWS in three named zones is green after eight actions, and its zip has Terraform', async ({
   designer,
 }) => {
   const { page, canvas, verdict } = designer;
@@ -14,9 +14,7 @@ test('AWS in three named zones is green after ten actions, and its zip has Terra
     ...letters.map(() => () => canvas.dropFromPalette('zone', { x: 1000, y: 60 })),
     click('Add three masters'),
     click('On the masters'),
-    ...letters.map(
-      (letter) => () => canvas.rename(canvas.shape('zone', `zone-${letter}`), `eu-west-1${letter}`),
-    ),
+    () => canvas.rename(canvas.shape('zone', 'zone-a'), 'eu-west-1a'),
     click('Choose…'),
     async () => {
       await expect(designer.frontChoice('outside')).toContainText('Recommended');
@@ -27,7 +25,8 @@ test('AWS in three named zones is green after ten actions, and its zip has Terra
     await action();
     await designer.judged();
   }
-  expect(actions).toHaveLength(10);
+  expect(actions).toHaveLength(8);
+  await expect(canvas.shape('zone', 'eu-west-1c')).toBeVisible();
   await expect(verdict.sentence).toHaveText('Survives any one host or zone');
   await expect(canvas.shape('cloud-lb', 'api')).toContainText('AWS');
   expect((await designer.topology()).cluster.environment).toBe('aws');
