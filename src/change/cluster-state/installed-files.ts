@@ -1,4 +1,4 @@
-import { sameValue } from '../../design/diff/same-value.ts';
+import { sameValue } from '../../design/model/utils/same-value.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { filesOfHost, hostFilesDiffer, type FileTexts } from '../compare/host-files.ts';
 import { clusterConfigurationIn } from '../compare/program-settings.ts';

@@ -1,4 +1,4 @@
-import { sameValue } from '../../design/diff/same-value.ts';
+import { sameValue } from '../../design/model/utils/same-value.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { freeId, usedIds } from '../../design/model/ids.ts';
 import { message } from '../../design/model/message.ts';

@@ -8,7 +8,7 @@ import { dropInPath } from '../../bundle/load-balancer/service-overrides.ts';
 import { proxyDropIn } from '../../bundle/proxy.ts';
 import { vrrpPasswordFile, installOnHostCommands, onAll } from '../../bundle/shell/remote.ts';
 import { byHand, stepCommands, stepText } from '../../bundle/shell/step.ts';
-import { sameValue } from '../../design/diff/same-value.ts';
+import { sameValue } from '../../design/model/utils/same-value.ts';
 import type { Cluster, Topology } from '../../design/model/topology.ts';
 import { imageRegistry } from '../../design/site/images.ts';
 import { proxyFile } from '../../design/site/proxy.ts';

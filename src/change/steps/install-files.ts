@@ -1,7 +1,7 @@
 import { vipsWithHolders, waitForVipHolders } from '../../bundle/procedures/balancers.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 
-import { sameValue } from '../../design/diff/same-value.ts';
+import { sameValue } from '../../design/model/utils/same-value.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message, type Localized, type Message } from '../../design/model/message.ts';
 import { nodeProxyOf } from '../../design/model/load-balancing/node-proxy.ts';

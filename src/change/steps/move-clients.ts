@@ -1,5 +1,5 @@
 import { stepCommands, stepText, byHand } from '../../bundle/shell/step.ts';
-import { sameValue } from '../../design/diff/same-value.ts';
+import { sameValue } from '../../design/model/utils/same-value.ts';
 import { canonicalIp } from '../../design/model/network/ip.ts';
 import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
 import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';

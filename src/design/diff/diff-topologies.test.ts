@@ -11,7 +11,7 @@ import { describeDiff } from './describe-diff.ts';
 import { oneLineChangeText, diffReport } from '../../report/diff-report.ts';
 import { diffSummary } from './diff-summary.ts';
 import { diffTopologies, isEmptyDiff, type TopologyDiff } from './diff-topologies.ts';
-import { sameValue } from './same-value.ts';
+import { sameValue } from '../model/utils/same-value.ts';
 import { withRemovedElements } from './union.ts';
 
 const design = (): Topology =>

@@ -8,7 +8,7 @@ import { countCases } from '../../testing/count-cases.ts';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
 import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
 import { fullVerdictText } from '../../verdict/statement/statement.ts';
-import { sameValue } from '../../design/diff/same-value.ts';
+import { sameValue } from '../../design/model/utils/same-value.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 

@@ -1,4 +1,4 @@
-import { sameValue } from '../../design/diff/same-value.ts';
+import { sameValue } from '../../design/model/utils/same-value.ts';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { notesInDesign } from '../../design/model/notes.ts';

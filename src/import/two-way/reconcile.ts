@@ -27,7 +27,7 @@ import { planNoteEdits } from './note-edits.ts';
 import { planLocationLabelEdits } from './place-edits.ts';
 import { planSubgraphMoves, planShapeRemovals } from './places.ts';
 import { TextEdits } from './text-edits.ts';
-import { sameValue } from '../../design/diff/same-value.ts';
+import { sameValue } from '../../design/model/utils/same-value.ts';
 
 /** The parsed Mermaid text of a view before the user's edits. */
 export interface KnownText {

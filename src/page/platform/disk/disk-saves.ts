@@ -1,5 +1,5 @@
 import type { Command } from '../../../design/commands/command.ts';
-import { sameValue } from '../../../design/diff/same-value.ts';
+import { sameValue } from '../../../design/model/utils/same-value.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { FileComparison, KeptFile } from '../../../design/persistence/file-comparison.ts';

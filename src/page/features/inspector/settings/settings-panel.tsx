@@ -1,5 +1,5 @@
 import { useState, type ReactElement } from 'react';
-import { sameValue } from '../../../../design/diff/same-value.ts';
+import { sameValue } from '../../../../design/model/utils/same-value.ts';
 import {
   propertyOf,
   properties,
