@@ -17,7 +17,7 @@ import { neutralSketch, typeName } from '../../../testing/sketch.ts';
 import { familiesWithFixes } from '../../../verdict/advice/diagnostic-fixes.ts';
 import { planPaletteDrop } from '../../store/plan-palette-drop.ts';
 import { typedCellCommand } from './cells.ts';
-import { cellsByRow } from './rows.ts';
+import { cellsByRow } from './cluster-rows.ts';
 import { planKeepSuggestions, suggestionsIn } from './suggestions.ts';
 
 /** The locations' names differ from the codes in the hosts' names. */
