@@ -35,7 +35,7 @@ export function installScriptCall(
 
 export interface InstallItems {
   readonly changes: readonly NamedChange[];
-  /** What comes before any install.sh, and before any rollback, such as the operator's edits. */
+  /** The items that precede any install.sh and any rollback, such as the operator's edits. */
   readonly edits: readonly PlanItem[];
   readonly undoEdits: readonly PlanItem[];
   readonly undo: readonly PlanItem[];
