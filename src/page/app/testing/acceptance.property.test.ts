@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { isUnfinished } from '../../../design/graph/sketch.ts';
 import { fatalLossRule, goalMissedRule } from '../../../design/model/checks/waivers.ts';
 import { profiles } from '../../../design/model/schema/checks.ts';
 import { countCases } from '../../../testing/count-cases.ts';
@@ -14,7 +15,9 @@ import { compareVerdicts } from '../../../verdict/advice/consequences.ts';
 import { designAfter } from '../../../verdict/advice/next-changes.ts';
 import { configFaultsOf } from '../../../verdict/conditions/stops.ts';
 import { undatedCheckOf } from '../../../verdict/diagnostics/run.ts';
+import { isFinishedVerdict } from '../../../verdict/statement/statement.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
+import { LineUser } from './line-user.ts';
 import { afterCommands, pageEdits, type Choose } from './page-edits.ts';
 
 /** Labs, single load balancers, two rooms and two hypervisors, most of them with a fatal loss. */
@@ -36,6 +39,8 @@ const smallClusters = fc
 
 const editKinds = ['move host', 'palette', 'counter', 'delete', 'drag onto', 'placement', 'cloud'];
 
+const choices = fc.array(fc.noBias(fc.nat()), { minLength: 30, maxLength: 30 });
+
 function randomEdit(index: TopologyIndex, choose: Choose): TopologyIndex {
   const [, commands] = pageEdits[choose(editKinds)!]!(index, choose);
   const next = afterCommands(index.topology, commands);
@@ -46,7 +51,6 @@ function randomEdit(index: TopologyIndex, choose: Choose): TopologyIndex {
 
 it('hides only problems that the user saw, and blames only losses that are not accepted', () => {
   const [stayed, turnedRed] = [countCases(30), countCases(15)];
-  const choices = fc.array(fc.noBias(fc.nat()), { minLength: 30, maxLength: 30 });
   fc.assert(
     fc.property(fc.noBias(smallClusters), choices, (design, numbers) => {
       const red = indexTopology(design);
@@ -84,5 +88,28 @@ it('hides only problems that the user saw, and blames only losses that are not a
       }
     }),
     { endOnFailure: true, numRuns: Math.max(150, fc.readConfigureGlobal().numRuns ?? 0) },
+  );
+});
+
+it('ends each later red with the first buttons, which add no error', () => {
+  const [repaired, withinLocations] = [countCases(10), countCases(3)];
+  fc.assert(
+    fc.property(fc.noBias(smallClusters), choices, (design, numbers) => {
+      const acceptance = lossAcceptanceOf(indexTopology(design));
+      fc.pre(acceptance !== undefined);
+      let used = 0;
+      const choose: Choose = (items) => items[numbers[used++ % numbers.length]! % items.length];
+      const accepted = designAfter(indexTopology(design), acceptance);
+      const index = randomEdit(randomEdit(accepted, choose), choose);
+      fc.pre(!isUnfinished(index) && judge(index).colour === 'red');
+      const user = new LineUser(index.topology);
+      const { are } = user.clickUntilDone();
+      if (!isFinishedVerdict(user.assessment.statement) && are !== 'cell')
+        user.fail('The line has no change left');
+      repaired(index.topology);
+      if (user.assessment.statement.accepted.some((id) => index.domains.has(id)))
+        withinLocations(index.topology);
+    }),
+    { endOnFailure: true, numRuns: Math.max(40, fc.readConfigureGlobal().numRuns ?? 0) },
   );
 });
