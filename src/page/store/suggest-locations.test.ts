@@ -37,17 +37,14 @@ describe('suggestLocations', () => {
       { failureDomain: 'zone-a' },
       {},
     ]);
-    // A matching existing host is used first.
-    expect(suggestLocations(index, master, new Set(['m1']))[0]).toEqual({ host: 'host-bare' });
   });
 
-  it('gives load balancers separate hosts, unless a host is selected', () => {
+  it('gives a load balancer its own host, also if a host is selected', () => {
     const balancer = { make: 'component', kind: 'load-balancer' } as const;
-    expect(suggestLocations(index, balancer, new Set(['m1']))).toEqual([
-      { failureDomain: 'zone-a' },
-      {},
-    ]);
-    expect(suggestLocations(index, balancer, new Set(['host-m1']))[0]).toEqual({ host: 'host-m1' });
+    for (const id of ['m1', 'host-m1'])
+      expect(suggestLocations(index, balancer, new Set([id]))[0]).toEqual({
+        failureDomain: 'zone-a',
+      });
   });
 
   it('offers every domain around the selection to a new domain, inside out', () => {
