@@ -40,7 +40,8 @@ for (const order of orders) {
       const before = await verdict.root.innerText();
       const asksFront = /clients reach the API/.test(before);
       await step.click();
-      if (asksFront) await designer.page.getByRole('button', { name: /Recommended/ }).click();
+      if (asksFront)
+        await designer.page.getByRole('button', { name: /Recommended|Usual choice/ }).click();
       await expect(verdict.root).not.toHaveText(before, { useInnerText: true });
     }
     await expect(verdict.sentence).toHaveText(/^Survives any one host( or zone)?$/);
