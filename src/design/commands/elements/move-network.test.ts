@@ -3,7 +3,9 @@ import { runCommands } from '../../../testing/run-commands.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { renderMessage } from '../../model/message.ts';
-import { planNetworkMove } from './move-network.ts';
+import type { Topology } from '../../model/topology.ts';
+import { networksInUse, planNetworkMove, planRetypedNetwork } from './move-network.ts';
+import { describeSettingsLeftBehind } from './settings-left-behind.ts';
 
 const cluster = () =>
   topology().stacked(2).loadBalancers(1).vip('10.0.0.100', { prefixLength: 24 });
@@ -50,8 +52,12 @@ it.each([
   ['10.96.4.0/24', /pods or services/],
   ['10.7.0', /not a network/],
 ])('refuses %s', (to, reason) => {
-  const design = cluster()
-    .workers(1)
+  const design = topology()
+    .zones(2)
+    .stacked(2, { in: ['zone-a'] })
+    .loadBalancers(1, { in: ['zone-a'] })
+    .vip('10.0.0.100')
+    .workers(1, { in: ['zone-b'] })
     .with(({ hosts }) => void (hosts.at(-1)!.addresses = ['10.5.0.11']));
   expect(() => moved(design, to)).toThrow(reason);
 });
@@ -66,4 +72,46 @@ it.each([
 
 it('names the networks in use if `from` is none of them', () => {
   expect(() => moved(cluster(), '10.7.0.0/24', '10.1.0.0/24')).toThrow(/use: 10\.0\.0\.0\/24/);
+});
+
+/** Three masters in 10.0.0.0/24, 10.0.1.0/24 and 10.0.2.0/24, which are only assumed. */
+const inThreeNetworks = (zones: number) =>
+  topology()
+    .zones(zones)
+    .stacked(3)
+    .with(({ hosts }) => hosts.forEach((host, at) => (host.addresses = [`10.0.${at}.11`])));
+
+const networksOf = (design: Topology) =>
+  networksInUse(indexTopology(design)).map(({ cidr, declared }) => (declared ? cidr : `${cidr}?`));
+
+it.each([1, 3])('moves a range with the networks of %i zones, and states no subnet', (zones) => {
+  const design = moved(inThreeNetworks(zones), '10.77.0.0/16', '10.0.0.0/16');
+  expect(networksOf(design)).toEqual(['10.77.0.0/24?', '10.77.1.0/24?', '10.77.2.0/24?']);
+});
+
+it.each([
+  [1, '10.0.0.0/22', ['10.77.0.0/22']],
+  [3, '10.0.0.0/24', ['10.77.0.0/22', '10.0.1.0/24', '10.0.2.0/24']],
+])(
+  'takes the neighbours along to a typed /22, unless routed: %i zones',
+  (zones, from, networks) => {
+    const design = inThreeNetworks(zones).build();
+    const plan = planRetypedNetwork(indexTopology(design), '10.0.0.0/24', '10.77.0.0/22');
+    expect([plan.from, networksOf(runCommands(design, plan.command))]).toEqual([from, networks]);
+  },
+);
+
+it('names each setting that stays in the old network once', () => {
+  const settings = { imageRegistry: '10.0.0.13:5000', sshJumpHost: 'me@10.0.0.13' };
+  const design = moved(
+    cluster()
+      .cluster({ endpoint: '10.0.0.100', ...settings })
+      .with(({ network }) => network.dnsServers.push('10.0.0.2', '10.0.0.3')),
+    '10.7.0.0/24',
+  );
+  const left = describeSettingsLeftBehind(design, '10.0.0.0/24', '10.7.0.0/24');
+  expect(renderMessage(left!, 'en')).toMatch(
+    /0\/24: Image registry, ssh jump host, Host DNS servers\.$/,
+  );
+  expect(describeSettingsLeftBehind(design, '10.0.0.0/24', '10.0.0.0/22')).toBeUndefined();
 });

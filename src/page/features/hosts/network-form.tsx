@@ -1,7 +1,8 @@
 import { useId, useMemo, useRef, useState, type ReactNode } from 'react';
 import { tryPlan } from '../../../design/commands/definition.ts';
 import type { AddressGroup } from '../../../design/commands/elements/fill-addresses.ts';
-import { planNetworkMove } from '../../../design/commands/elements/move-network.ts';
+import { planRetypedNetwork } from '../../../design/commands/elements/move-network.ts';
+import { describeSettingsLeftBehind } from '../../../design/commands/elements/settings-left-behind.ts';
 import {
   groupsWithoutNetwork,
   planTypedNetwork,
@@ -82,8 +83,8 @@ export function NetworkForm({ onPreview, onSuggested }: NetworkFormProps): React
       tryPlan(() => {
         if (target === undefined || draft === undefined) return undefined;
         return target.group
-          ? planTypedNetwork(index, target.group, draft.text)
-          : planNetworkMove(index, target.cidr, draft.text);
+          ? { ...planTypedNetwork(index, target.group, draft.text), from: undefined }
+          : planRetypedNetwork(index, target.cidr, draft.text);
       }),
     [index, target, draft],
   );
@@ -98,7 +99,12 @@ export function NetworkForm({ onPreview, onSuggested }: NetworkFormProps): React
     setSent(true);
     if (plan === undefined) return;
     session.getState().leave('preview');
-    if (edit(plan.command).ok) onMoved();
+    const result = edit(plan.command);
+    if (!result.ok) return;
+    const left =
+      plan.from && typed && describeSettingsLeftBehind(result.topology, plan.from, typed.text);
+    if (left) session.getState().notify('warning', left);
+    onMoved();
   };
   const submit = (): void => {
     if (target?.group === undefined) return close();

@@ -1,0 +1,38 @@
+import { message, type Message } from '../../model/message.ts';
+import { cidrContains, parseCidr } from '../../model/network/ip.ts';
+import { propertyLabels } from '../../model/properties/registry.ts';
+import type { Topology } from '../../model/topology.ts';
+
+const stays = { en: 'These settings still name an address in {cidr}: {settings}.' };
+
+const addressInText = /\d{1,3}(?:\.\d{1,3}){3}|[\da-f]{1,4}(?::[\da-f]{0,4}){2,7}/gi;
+
+/**
+ * Names the settings that still have an address of the old network after a move, such as the DNS
+ * servers. It searches all values, so a new setting needs no entry here.
+ */
+export function describeSettingsLeftBehind(
+  { cluster, network, endpoints, components, etcdClusters }: Topology,
+  oldText: string,
+  newText: string,
+): Message | undefined {
+  const [from = '', to = ''] = [oldText, newText].map(
+    (each) => parseCidr(each.normalize('NFKC').trim())?.text,
+  );
+  const isLeft = (value: unknown): boolean =>
+    (JSON.stringify(value ?? '').match(addressInText) ?? []).some(
+      (each) => cidrContains(from, each) && !cidrContains(to, each),
+    );
+  const labels = [
+    ['cluster', cluster] as const,
+    ['network', network] as const,
+    ...[...endpoints, ...components].map((each) => [each.kind, each] as const),
+    ...etcdClusters.map((each) => ['etcd-cluster', each] as const),
+  ].flatMap(([owner, values]) =>
+    Object.entries(values).flatMap(([name, value]) =>
+      name !== 'name' && isLeft(value) ? propertyLabels(owner, [name]) : [],
+    ),
+  );
+  const settings = [...new Map(labels.map((each) => [JSON.stringify(each), each])).values()];
+  return settings[0] && message(stays, { cidr: from, settings });
+}
