@@ -33,9 +33,10 @@ it.each([
   ['prod-1,A prod-2,A prod-3,A qa-1,B qa-2,B qa-3,B', 'prod, qa'],
   ['shop-cp1 shop-cp2 shop-cp3 erp-cp1 erp-cp2 erp-cp3', 'shop, erp'],
   ['shop-cp1,A shop-cp2,A shop-cp3,B erp-cp1,A erp-cp2,B erp-cp3,B', 'shop, erp'],
+  ['p-cp1 p-cp2 p-cp3 t-cp1 t-cp2 t-cp3', 'p, t'],
   ['prod-1 prod-2 prod-3', undefined],
   [numbered, undefined],
-  ['cp1-a cp2-a cp3-a cp4-b cp5-b cp6-b', undefined],
+  ['cp-a cp-b cp-c', undefined],
   ['dc1-cp,DC1 dc2-cp,DC2 lab-cp,Lab', undefined],
   ['fra-1,West fra-2,West fra-3,West ber-1,East ber-2,East ber-3,East', undefined],
 ])('asks of the masters %s about the clusters %s', async (masters, values) => {
@@ -79,6 +80,23 @@ it.each(['list.csv', 'd.json'])('gives %s the installer of the masters’ role',
   expect((await runCli(`render ${file} --view connections`)).out).toContain('9345');
   expect(await runCli(`check ${file}`)).toMatchObject({ status: 0 });
 });
+
+it.each(['', ',prod'])('asks which to use of RKE2 and k3s, with the cell “%s”', async (cell) => {
+  const rows = ['role,name', 'rke2 server,core1', 'rke2 server,core2', 'k3s server,edge1'];
+  const list = rows.map((row, at) => row + (at === 0 && cell ? ',cluster' : cell)).join('\n');
+  expect((await startFrom(list)).out).toMatch(/^Incomplete[^]*several clusters/);
+  const { out } = await startFrom(list, 'list:role:installer:k3s=skip');
+  expect(out).not.toContain('Incomplete');
+  expect(savedDesign()).toMatchObject({ cluster: { installer: 'rke2' }, hosts: [{}, {}] });
+});
+
+it.each(['〃', '""""', 'ditto', '—'])(
+  'asks for the zone of a master with the cell %s',
+  async (cell) => {
+    const { out } = await startFrom(`${listOf(`m1,A m2,${cell} m3,B`)}kube-vip,10.0.0.99,api,\n`);
+    expect(out).toContain('not checked: zone of m2');
+  },
+);
 
 it('keeps a chosen installer, and takes none from a name', () => {
   const design = topology().stacked(3).build();
