@@ -306,7 +306,7 @@ const texts = localizedTexts({
   unknown: 'unknown',
   check: 'Health check',
   whyReadyz:
-    'A check of the port alone is not enough: a master without etcd still accepts connections. Before a master stops, `/readyz` fails for 15 s, while it still serves requests.',
+    'A check of the port alone is not enough: a master without etcd still accepts connections. With a shutdown delay, `/readyz` also fails before a master stops, while it still serves requests.',
   connection: 'none. A TCP connection is enough.',
   whyTcp:
     'Do not check `/readyz`. These API servers can answer 401 without credentials, and then every member counts as down.',

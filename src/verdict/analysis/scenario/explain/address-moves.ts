@@ -9,10 +9,7 @@ import {
   vrrpCheckTimers,
   vrrpTimers,
 } from '../../../../design/model/default-timers.ts';
-import {
-  haproxyCheckTiming,
-  hasProxy,
-} from '../../../../design/model/load-balancing/load-balancer-settings.ts';
+import { hasProxy } from '../../../../design/model/load-balancing/load-balancer-settings.ts';
 import type { VipEndpoint } from '../../../../design/model/topology.ts';
 import {
   preemptDelaySeconds,
@@ -27,7 +24,7 @@ import {
 } from '../../../../design/model/load-balancing/vrrp-takeover-times.ts';
 import type { AddressMove, Duration, Interruption } from '../scenario-report.ts';
 import type { SideState } from '../../verdict.ts';
-import { failureDetectionTime } from './backend-notice.ts';
+import { checkPaceOf, failureDetectionTime } from './backend-notice.ts';
 import { leaseTakeoverTime } from './lease.ts';
 import { roundForSentence, nameMessage } from './names.ts';
 import type { Situation, HolderChange } from './situation.ts';
@@ -180,7 +177,7 @@ function vrrpMoveTiming(
   const takes = isBlind ? undefined : takeoverTimeAfterFailedCheck(settings, held, priority);
   if (takes === undefined) return { takes: null, why: message(texts.stuck, names) };
   if (holder?.kind === 'load-balancer' && hasProxy(holder) && now.isRunning(from, 'proxy')) {
-    const pace = haproxyCheckTiming(holder);
+    const pace = checkPaceOf(now.index.topology, holder);
     // Time until HAProxy detects the failed masters: shortest if they refuse connections, longest
     // if they do not respond.
     const [min, max] = [

@@ -2,10 +2,6 @@ import { controlPlaneBackendsOf, votersOf } from '../../../../design/graph/topol
 import { controllerLeaseOf } from '../../../../design/model/control-plane/control-plane-timers.ts';
 import { localizedTexts, message } from '../../../../design/model/message.ts';
 import {
-  haproxyCheckTiming,
-  type HaproxyPace,
-} from '../../../../design/model/load-balancing/load-balancer-settings.ts';
-import {
   etcdClientTimers,
   etcdTimersOf,
   nginxTimers,
@@ -17,7 +13,8 @@ import type { LoadBalancer } from '../../../../design/model/topology.ts';
 import type { Interruption } from '../scenario-report.ts';
 import type { SideState } from '../../verdict.ts';
 import {
-  healthCheckConnectTimeout,
+  checkPaceOf,
+  type CheckPace,
   failureDetectionTime,
   type FailureDetection,
 } from './backend-notice.ts';
@@ -40,6 +37,8 @@ const texts = localizedTexts({
     'HAProxy ({balancers}) removes {masters} after {fall} failed {fall|check|checks}, {interval} s and then {fast} s apart. Until then it tries another master when one refuses',
   silent:
     'HAProxy ({balancers}) removes {masters} after {fall} {fall|check|checks} without a response, {interval} s and then {fast} s apart, with a timeout of {connect} s each. New connections there hang until then',
+  imported:
+    'HAProxy ({balancers}) removes {masters} after {fall} failed {fall|check|checks}, at most {interval} s apart. New connections there can fail or hang until then',
   passive:
     'NGINX ({balancers}) has no active checks. A new connection to {masters} waits up to {connect} s, then tries the next. After {fails} {fails|failure|failures} in {pause} s, NGINX skips that master for {pause} s at a time',
   lvs: 'LVS ({balancers}) removes {masters} after {fall} failed {fall|check|checks}, {interval} s apart. New connections there fail until then',
@@ -171,12 +170,12 @@ function isInQuorum(situation: Situation, voter: string, host: string, cluster: 
 function backendRemovalDelays(before: Situation, now: Situation, side: SideState): Interruption[] {
   const groups = new Map<
     string,
-    { notice: FailureDetection; pace: HaproxyPace; masters: readonly string[]; balancers: string[] }
+    { notice: FailureDetection; pace: CheckPace; masters: readonly string[]; balancers: string[] }
   >();
   for (const id of side.servingLoadBalancers) {
     const balancer = now.index.components.get(id);
     if (balancer?.kind !== 'load-balancer') continue;
-    const pace = haproxyCheckTiming(balancer);
+    const pace = checkPaceOf(now.index.topology, balancer);
     const lost = lostBackends(before, now, balancer);
     for (const notice of ['refused', 'silent', 'passive', 'lvs'] as const) {
       const masters = lost.get(notice);
@@ -194,7 +193,10 @@ function backendRemovalDelays(before: Situation, now: Situation, side: SideState
       balancers: nameListMessage(now.index, balancers),
     };
     return {
-      what: message(texts[notice], { ...names, ...timerValuesOf(notice, pace) }),
+      what: message(texts[pace.isImported ? 'imported' : notice], {
+        ...names,
+        ...timerValuesOf(notice, pace),
+      }),
       takes: failureDetectionTime(notice, pace),
     };
   });
@@ -241,14 +243,14 @@ function detectionOf(
 
 function timerValuesOf(
   notice: FailureDetection,
-  pace: HaproxyPace,
+  pace: CheckPace,
 ): Readonly<Record<string, number>> {
   if (notice === 'passive') {
     const { connect, maxFails: fails, failTimeout: pause } = nginxTimers;
     return { connect, fails, pause };
   }
-  const { fall, interval, fast } = pace;
-  return { fall, interval, fast, connect: healthCheckConnectTimeout(pace) };
+  const { fall, interval, fast, connect } = pace;
+  return { fall, interval, fast, connect };
 }
 
 const controllerProcesses = [

@@ -1,12 +1,9 @@
 import { controlPlaneBackendsOf, type Backend } from '../../../../design/graph/topology-index.ts';
 import { localizedTexts, message } from '../../../../design/model/message.ts';
-import {
-  haproxyCheckTiming,
-  type HaproxyPace,
-} from '../../../../design/model/load-balancing/load-balancer-settings.ts';
 import { etcdTimersOf } from '../../../../design/model/default-timers.ts';
 import type { SideState } from '../../verdict.ts';
 import type { Interruption } from '../scenario-report.ts';
+import { checkPaceOf, type CheckPace } from './backend-notice.ts';
 import { nameMessage, nameListMessage } from './names.ts';
 import type { Situation } from './situation.ts';
 
@@ -14,6 +11,8 @@ const texts = localizedTexts({
   election:
     '{cluster}: has quorum again and elects a leader (up to twice the election timeout of {timeout} ms)',
   back: 'HAProxy ({balancers}) adds {masters} back after {rise} successful {rise|check|checks}, up to {down} s and then {fast} s apart',
+  importedBack:
+    'With its default settings, HAProxy ({balancers}) adds {masters} back after {rise} successful {rise|check|checks}, {down} s apart',
 });
 
 /**
@@ -49,10 +48,7 @@ function etcdElectionDelays(before: Situation, now: Situation, side: SideState):
 }
 
 function backendRecoveryDelays(before: Situation, now: Situation, side: SideState): Interruption[] {
-  const groups = new Map<
-    string,
-    { pace: HaproxyPace; balancers: string[]; masters: Set<string> }
-  >();
+  const groups = new Map<string, { pace: CheckPace; balancers: string[]; masters: Set<string> }>();
   for (const id of side.servingLoadBalancers) {
     const balancer = now.index.components.get(id);
     if (balancer?.kind !== 'load-balancer' || balancer.software !== 'haproxy') continue;
@@ -66,7 +62,7 @@ function backendRecoveryDelays(before: Situation, now: Situation, side: SideStat
       (backend) => passesCheck(now, backend) && !passesCheck(before, backend),
     );
     if (back.length === 0) continue;
-    const pace = haproxyCheckTiming(balancer);
+    const pace = checkPaceOf(now.index.topology, balancer);
     const key = JSON.stringify(pace);
     const group = groups.get(key) ?? { pace, balancers: [], masters: new Set() };
     group.balancers.push(id);
@@ -81,7 +77,12 @@ function backendRecoveryDelays(before: Situation, now: Situation, side: SideStat
     };
     const atLeast = (rise - 1) * fast;
     return {
-      what: message(texts.back, { ...names, rise, down, fast }),
+      what: message(pace.isImported ? texts.importedBack : texts.back, {
+        ...names,
+        rise,
+        down,
+        fast,
+      }),
       takes: { min: atLeast, max: down + atLeast },
     };
   });

@@ -50,6 +50,14 @@ ruleTester(rule, {
       fix: 'safe',
     },
     {
+      name: 'slow checks in an import, whose delay is not known',
+      topology: withDelay(undefined, { checkInterval: 10 }).with(({ checks }) => {
+        checks.imported = true;
+      }),
+      diagnostics: [{ messageId: 'imported', data: { window: 30 } }],
+      fix: 'none',
+    },
+    {
       name: 'checks that take longer than any possible delay',
       topology: withDelay(undefined, { checkInterval: 10 }),
       diagnostics: [{ messageId: 'short', data: { window: 30 } }],
