@@ -46,7 +46,7 @@ export const texts = {
   },
   diskClosed:
     'quorate open has stopped. Your edits stay in this browser. Run it again on the same port to save them to the file.',
-  toasts: { label: 'Notifications', dismiss: 'Dismiss' },
+  toasts: { label: 'Notifications', dismiss: 'Dismiss', stopTask: 'Cancel' },
   update: {
     ready: 'A new version is ready',
     keeps: 'Your design is kept.',

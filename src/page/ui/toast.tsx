@@ -118,6 +118,8 @@ export interface ToastProviderProps {
   label: string;
   /** Accessible name of the button that closes a toast. */
   dismissLabel: string;
+  /** Shown above the toasts, such as the progress of a task. */
+  pinned?: ReactNode;
   children: ReactNode;
 }
 
@@ -125,7 +127,12 @@ export interface ToastProviderProps {
  * Shows toasts, announces them politely to screen readers and closes them after a while. The timers
  * of all toasts stop while the pointer or the focus is on one of them.
  */
-export function ToastProvider({ label, dismissLabel, children }: ToastProviderProps): ReactElement {
+export function ToastProvider({
+  label,
+  dismissLabel,
+  pinned,
+  children,
+}: ToastProviderProps): ReactElement {
   const [toasts, setToasts] = useState<readonly Shown[]>([]);
   const [pointed, setPointed] = useState(false);
   const [focused, setFocused] = useState(false);
@@ -178,6 +185,7 @@ export function ToastProvider({ label, dismissLabel, children }: ToastProviderPr
         onFocus={() => setFocused(true)}
         onBlur={() => setFocused(false)}
       >
+        {pinned}
         <ol ref={list} className={styles['list']} aria-live="polite" aria-relevant="additions text">
           {toasts.map((toast) => (
             <ToastCard

@@ -2,7 +2,7 @@ import type { Localized } from '../../../design/model/message.ts';
 import type { LongTask, SessionStore } from '../../store/session-store.ts';
 
 /**
- * Runs a computation that can take long. The canvas shows its progress, with a button to cancel it.
+ * Runs a computation that can take long. `TaskProgress` shows its progress, with a button to cancel it.
  * The next one cancels it too.
  * @param run receives a function that takes the finished share from 0 to 1
  */

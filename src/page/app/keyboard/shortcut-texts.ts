@@ -19,8 +19,8 @@ export const shortcutTexts = {
     },
     dragging: {
       title: 'While dragging on the canvas',
-      area: 'Select everything in an area (start on empty canvas)',
-      pan: 'Move the view (hold, then drag anywhere)',
+      area: 'Select an area: drag on the empty canvas. Inside a zone, hold this key',
+      pan: 'Move the view: use the wheel or the middle button, or hold this key',
       copy: 'Copy instead of move',
       stop: 'Cancel the drag',
     },

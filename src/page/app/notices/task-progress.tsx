@@ -1,10 +1,9 @@
-import { Panel } from '@xyflow/react';
 import type { ReactElement } from 'react';
-import { useSession, useText } from '../../../platform/react/workspace.tsx';
-import { useTexts } from '../../../platform/react/use-texts.ts';
-import { Button } from '../../../ui/button.tsx';
-import { Spinner } from '../../../ui/spinner.tsx';
-import styles from '../canvas.module.css';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { useSession, useText } from '../../platform/react/workspace.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Spinner } from '../../ui/spinner.tsx';
+import styles from '../../ui/toast.module.css';
 import { texts } from '../texts.ts';
 
 /** Shows a computation that takes long, with a button to cancel it. */
@@ -14,11 +13,11 @@ export function TaskProgress(): ReactElement | null {
   const task = useSession((state) => state.task);
   if (task === null) return null;
   return (
-    <Panel position="top-center" className={styles['task'] ?? ''}>
+    <div className={styles['task']}>
       <Spinner label={pick(task.text)} share={task.share} showLabel />
       <Button size="s" onClick={task.stop}>
-        {t('stopTask')}
+        {t('toasts.stopTask')}
       </Button>
-    </Panel>
+    </div>
   );
 }
