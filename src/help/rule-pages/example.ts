@@ -65,22 +65,21 @@ export interface RuleExample {
  *
  * @throws if the rule has no invalid test design
  */
-export function ruleExampleOf(proven: ProvenRule): RuleExample {
-  const { rule, invalid } = proven;
+export function ruleExampleOf({ rule, invalid }: ProvenRule): RuleExample {
   const [first] = invalid;
   if (first === undefined) throw new Error(`${rule.id} has no rejected design`);
-  const good = fixedDesignOf(rule, first);
+  const reported = invalid.map(({ topology }) => runRuleOn(rule, topology));
+  const [ofFirst = [], all] = [reported[0], reported.flat()];
+  const good = first.fix === 'none' ? null : fixedDesignOf(rule, first.topology, ofFirst);
   const changes = good === null ? [] : changesBetween(first.topology, good);
-  const targets = runRuleOn(rule, first.topology).flatMap((diagnostic) =>
-    diagnostic.targets.map(({ id }) => id),
-  );
+  const targets = ofFirst.flatMap((diagnostic) => diagnostic.targets.map(({ id }) => id));
   return {
     bad: designExample(first.topology, targets),
     good: good && designExample(good, [...targets, ...changes.flatMap(({ id }) => id ?? [])]),
     changes,
-    messages: sampleMessageData(proven),
-    severities: severitiesOf(proven),
-    fixes: fixExamplesOf(proven),
+    messages: sampleMessageData(rule, all),
+    severities: severities.filter((each) => all.some(({ severity }) => severity === each)),
+    fixes: fixExamplesOf(all),
     someUnfixed: invalid.some(({ fix }) => fix === 'none'),
   };
 }
@@ -108,10 +107,13 @@ function designExample(topology: Topology, concerned: readonly string[]): Design
  * design is no substitute, because it can be worse: with all hosts in one zone, no rule reports an
  * isolated zone.
  */
-function fixedDesignOf(rule: Rule, bad: ProvenRule['invalid'][number]): Topology | null {
-  if (bad.fix === 'none') return null;
-  const fixed = applyAllFixes(rule, bad.topology);
-  return fixed !== undefined && hasNoRegression(fixed, bad.topology) ? fixed : null;
+function fixedDesignOf(
+  rule: Rule,
+  bad: Topology,
+  problems: readonly Diagnostic[],
+): Topology | null {
+  const fixed = applyAllFixes(rule, bad, problems);
+  return fixed !== undefined && hasNoRegression(fixed, bad) ? fixed : null;
 }
 
 /** Whether a design has no new problem, and survives at least as much. */
@@ -127,52 +129,41 @@ function hasNoRegression(fixed: Topology, bad: Topology): boolean {
 /**
  * Returns the design after all problems of the rule are fixed. Undefined if an edit is rejected.
  */
-function applyAllFixes(rule: Rule, start: Topology): Topology | undefined {
-  let current = start;
-  const rounds = runRuleOn(rule, start).length;
-  for (let round = 0; round < rounds; round += 1) {
-    const [diagnostic] = runRuleOn(rule, current);
-    if (diagnostic === undefined) break;
-    const next = diagnostic.fix && applyFix(current, diagnostic.fix);
-    if (next === undefined) return undefined;
-    current = next;
+function applyAllFixes(
+  rule: Rule,
+  start: Topology,
+  problems: readonly Diagnostic[],
+): Topology | undefined {
+  let [current, [next]] = [start, problems];
+  for (let round = 0; next !== undefined && round < problems.length; round += 1) {
+    const fixed = next.fix && applyFix(current, next.fix);
+    if (fixed === undefined) return undefined;
+    current = fixed;
+    [next] = runRuleOn(rule, current);
   }
-  return runRuleOn(rule, current).length === 0 ? current : undefined;
+  return next === undefined ? current : undefined;
 }
 
 function runRuleOn(rule: Rule, topology: Topology): readonly Diagnostic[] {
   return runRule(rule, ruleContext(indexTopology(topology), { today: releasesReadOn }));
 }
 
-function sampleMessageData({ rule, invalid }: ProvenRule): Record<string, MessageData> {
-  const shown: Record<string, MessageData> = {};
-  for (const { topology } of invalid) {
-    for (const { messageId, data } of runRuleOn(rule, topology)) shown[messageId] ??= data;
-  }
-  // Sort the messages as in `rule.says`.
+/** The data of the first problem with each message, sorted as in `rule.says`. */
+function sampleMessageData(rule: Rule, all: readonly Diagnostic[]): Record<string, MessageData> {
   return Object.fromEntries(
     Object.keys(rule.says).flatMap((id) => {
-      const data = shown[id];
-      return data === undefined ? [] : [[id, data]];
+      const found = all.find(({ messageId }) => messageId === id);
+      return found === undefined ? [] : [[id, found.data]];
     }),
   );
 }
 
-function severitiesOf({ rule, invalid }: ProvenRule): Severity[] {
-  const found = new Set(
-    invalid.flatMap(({ topology }) => runRuleOn(rule, topology).map(({ severity }) => severity)),
-  );
-  return severities.filter((severity) => found.has(severity));
-}
-
-function fixExamplesOf({ rule, invalid }: ProvenRule): FixExample[] {
+function fixExamplesOf(all: readonly Diagnostic[]): FixExample[] {
   const labels = new Map<string, FixExample>();
-  for (const { topology } of invalid) {
-    for (const { fix } of runRuleOn(rule, topology)) {
-      if (fix === undefined || labels.has(fix.label.text.en)) continue;
-      const { text, data = {} } = fix.label;
-      labels.set(text.en, { kind: fix.kind, text, data });
-    }
+  for (const { fix } of all) {
+    if (fix === undefined || labels.has(fix.label.text.en)) continue;
+    const { text, data = {} } = fix.label;
+    labels.set(text.en, { kind: fix.kind, text, data });
   }
   return [...labels.values()];
 }
