@@ -31,6 +31,9 @@ const time = (milliseconds) =>
 /** @type {(ours: number, other: number, write?: (value: number) => string) => Figures} */
 const compared = (ours, other, write = time) => [write(ours), (ours / other).toFixed(2)];
 
+/** @type {(milliseconds: number) => Figures} */
+const alone = (milliseconds) => [time(milliseconds), ''];
+
 /** @param {string} browser */
 function firstVisit(browser) {
   /** @type {Record<Page, readonly Visit[]>} */
@@ -137,7 +140,7 @@ function commandLine() {
       compared(of('check'), of('node')),
       compared(of('exported'), of('largeCheck')),
       compared(exported(9900), of('exported')),
-      [time(of('inventory')), ''],
+      alone(of('inventory')),
     ];
   } finally {
     rmSync(folder, { recursive: true });
@@ -177,15 +180,15 @@ export async function benchSummary(browser, update) {
   const rows = [
     ...firstVisit(browser),
     hundred.again,
-    ...measurePanels(browser).map(({ first, later }) => compared(first, later)),
+    ...measurePanels(browser).flatMap(({ first, later }) => [alone(first), alone(later)]),
     thousand.near,
     thousand.far,
     hundred.typing,
     thousand.typing,
     hundred.undo,
     thousand.undo,
-    [time(thousand.verdict), ''],
-    [time(changes), ''],
+    alone(thousand.verdict),
+    alone(changes),
     ...commandLine(),
   ];
   for (const page of PAGES) {

@@ -155,12 +155,11 @@ async function panels() {
   await build({ root: ROOT, logLevel: 'warn' });
   console.log('Milliseconds. longest task: while the idle page loads the panels, 0 if below 50.\n');
   printedTable([
-    ['panel', 'first', 'later', 'ratio', 'longest task'],
+    ['panel', 'first', 'later', 'longest task'],
     ...measurePanels(browserPath()).map(({ panel, first, later, longestTask }) => [
       panel,
       ms(first),
       ms(later),
-      (first / later).toFixed(2),
       longestTask.toFixed(0),
     ]),
   ]);

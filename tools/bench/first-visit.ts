@@ -25,6 +25,24 @@ const network = {
 };
 const slowdown = 4;
 
+/** Runs in the page. Waits for the element that makes the page usable, and returns the figures. */
+async function figuresWhenUsable(selector: string): Promise<Visit> {
+  await new Promise<void>((resolve) => {
+    const check = (): void => {
+      // The event handlers are there after the task that added the elements.
+      if (document.querySelector(selector) !== null) setTimeout(resolve);
+    };
+    new MutationObserver(check).observe(document, { childList: true, subtree: true });
+    check();
+  });
+  const usable = performance.now();
+  const scripts = (performance.getEntriesByType('resource') as PerformanceResourceTiming[])
+    .filter(({ name, responseEnd }) => name.endsWith('.js') && responseEnd < usable)
+    .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0);
+  const [paint] = performance.getEntriesByName('first-contentful-paint');
+  return { paint: paint?.startTime ?? Number.NaN, usable, scripts };
+}
+
 async function visit(browser: Browser, address: string, usedBy: string): Promise<Visit> {
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
@@ -36,31 +54,16 @@ async function visit(browser: Browser, address: string, usedBy: string): Promise
   await cdp.send('Network.enable');
   await cdp.send('Network.emulateNetworkConditions', network);
   await cdp.send('Emulation.setCPUThrottlingRate', { rate: slowdown });
-  await page.addInitScript((selector) => {
-    const node = { id: 'a', position: { x: 0, y: 0 }, data: { label: 'a' } };
-    // For the bare page, which is empty without a graph.
-    Object.assign(window, { graph: { nodes: [node], edges: [] } });
-    const observer = new MutationObserver(() => {
-      if (document.querySelector(selector) === null) return;
-      observer.disconnect();
-      // The event handlers are there after the task that added the elements.
-      setTimeout(() => Object.assign(window, { usableAt: performance.now() }));
-    });
-    observer.observe(document, { childList: true, subtree: true });
-  }, usedBy);
-  await page.goto(address, { waitUntil: 'commit' });
-  const found = await page.waitForFunction(() => {
-    const paint = performance.getEntriesByName('first-contentful-paint')[0]?.startTime;
-    const { usableAt: usable } = window as unknown as { usableAt?: number };
-    if (paint === undefined || usable === undefined) return false;
-    const scripts = (performance.getEntriesByType('resource') as PerformanceResourceTiming[])
-      .filter(({ name, responseEnd }) => name.endsWith('.js') && responseEnd < usable)
-      .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0);
-    return { paint, usable, scripts };
+  await cdp.send('Page.enable');
+  await cdp.send('Page.setLifecycleEventsEnabled', { enabled: true });
+  // The browser reports the paint. A script that waited for it in the page could delay it.
+  const painted = new Promise<void>((resolve) => {
+    cdp.on('Page.lifecycleEvent', ({ name }) => name === 'firstContentfulPaint' && resolve());
   });
-  const figures = await found.jsonValue();
+  await page.goto(address, { waitUntil: 'commit' });
+  await painted;
+  const figures = await page.evaluate(figuresWhenUsable, usedBy);
   await context.close();
-  if (figures === false) throw new Error('the page was never drawn');
   return figures;
 }
 
@@ -76,7 +79,9 @@ const visits: Record<keyof typeof pages, Visit[]> = { designer: [], bare: [] };
 for (let run = 0; run < Number(runs); run += 1) {
   for (const page of ['designer', 'bare'] as const) {
     const { site, usedBy } = pages[page];
-    visits[page].push(await visit(browser, `${site.address}`, usedBy));
+    visits[page].push(
+      await visit(browser, `${site.address}${page === 'bare' ? '#one-node' : ''}`, usedBy),
+    );
   }
 }
 await browser.close();
