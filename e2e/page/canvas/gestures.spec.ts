@@ -52,7 +52,7 @@ test('no panel covers the button that cancels a download', async ({ designer }) 
     };
   });
   await designer.press('show-files');
-  await page.getByRole('button', namedBy('app:actions.download-bundle')).last().click();
+  await page.getByRole('button', namedBy('files:downloadDraft')).click();
   const cancel = page
     .getByTestId(testIds.toasts)
     .getByRole('button', namedBy('app:toasts.stopTask'));

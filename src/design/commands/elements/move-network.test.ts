@@ -115,3 +115,10 @@ it('names each setting that stays in the old network once', () => {
   );
   expect(describeSettingsLeftBehind(design, '10.0.0.0/24', '10.0.0.0/22')).toBeUndefined();
 });
+
+it('takes the neighbours along if their zones share a layer-2 network', () => {
+  const design = inThreeNetworks(3).build();
+  for (const zone of design.failureDomains) zone.segment = 'net-1';
+  const plan = planRetypedNetwork(indexTopology(design), '10.0.0.0/24', '10.77.0.0/22');
+  expect(networksOf(runCommands(design, plan.command))).toEqual(['10.77.0.0/22']);
+});
