@@ -121,6 +121,11 @@ describeWith(['namespaces', 'gpg', 'python3'], 'an upgrade with apt', () => {
       'repository old public public 1.36.2 kubeadm kubectl',
       'Check the version',
     ],
+    [
+      'a package that the mirror only lists',
+      `repository old public public 1.36.2 ${all}; rm /run/www/old/*/*/*/deb/kubelet.deb`,
+      'Check the version',
+    ],
     ['a node without the source', 'rm /etc/apt/sources.list.d/*', 'Put the package source'],
   ])('stops in step 1 at %s', async (_, before, advice) => {
     const { printed, outcome } = await upgrade('expired.gpg', before);
