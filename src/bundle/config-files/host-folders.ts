@@ -14,7 +14,7 @@ import { hostsWithFiles } from './copy-steps.ts';
 import { externalMembersWithFiles } from './external-etcd-steps.ts';
 
 const texts = localizedTexts({
-  folders: '`hosts/NAME/etc/` is the `/etc/` of that host, and so on for each subfolder.',
+  folders: '`hosts/NAME/etc/` is that host’s `/etc/`, and so on.',
   noSecret: 'They hold no secret.',
   hasSecret: 'The design seems to contain a secret, so do not pass these files on.',
   final: 'No step edits them.',
