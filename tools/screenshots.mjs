@@ -60,12 +60,12 @@ const WALKS = [
     await picture('sketch');
     await paste(page, HOSTS);
     await press(page, 'show-hosts');
-    await page.getByRole('textbox', { name: label('Backups go to') }).waitFor();
+    await page.getByRole('textbox', { name: label('etcd backup target') }).waitFor();
     await picture('hosts');
     await enter(page, /Address of api-vip|api-vip.*地址/, '10.20.0.10');
     await enter(page, /Interface of lb-1|lb-1.*网卡/, 'ens192');
     await enter(page, label('DNS name of the API'), 'k8s.corp.example');
-    await enter(page, label('Backups go to'), 's3://backup/prod');
+    await enter(page, label('etcd backup target'), 's3://backup/prod');
     await click(page, label('Keep the suggestions'));
     await press(page, 'show-problems');
     await click(page, /^(?:Yes|能)$/);

@@ -59,7 +59,7 @@ it('does not write the endpoint that an earlier import assumed', () => {
     .with(({ checks }) => void (checks.unknown = [{ fact: 'endpoint' }]));
   const { file, chosen } = bundleOf(stored.build());
   expect(file('init.yaml')).toContain('controlPlaneEndpoint: 10.0.0.100:6443');
-  expect(chosen).toContain('API endpoint in the kubeconfigs: 10.0.0.100');
+  expect(chosen).toContain('DNS name of the API (or its address): 10.0.0.100');
 });
 
 it('gives load balancers the VIP that the verdict takes as likely, but keeps the verdict open', async () => {

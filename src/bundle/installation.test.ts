@@ -183,10 +183,10 @@ it('lists the settings that an installer does not get', () => {
   );
   const limits = file('tools/README.md');
   expect(limits).toContain(
-    'Kubespray ignore these settings of the design: Pod network, Image registry.',
+    'Kubespray ignore these settings of the design: Network plugin, Image registry.',
   );
   expect(limits).toMatch(
-    /KubeKey ignore these settings of the design: Pod network, Image registry, ssh jump host\./,
+    /KubeKey ignore these settings of the design: Network plugin, Image registry, ssh jump host\./,
   );
 });
 

@@ -85,7 +85,7 @@ for (const [kind, address, warning] of [
     expect(zip.suggestedFilename()).toBe('shop-configs-draft.zip');
     expect((await bytesOf(zip)).equals(ofFiles)).toBe(true);
     const second = page.waitForEvent('download');
-    await root.getByRole('button', { name: 'Download Installer' }).click();
+    await root.getByRole('button', { name: 'Download Install scripts' }).click();
     expect((await second).suggestedFilename()).toBe('shop-draft.zip');
     expect((await bytesOf(await second)).includes('RUNBOOK.md')).toBe(true);
   });

@@ -36,14 +36,14 @@ test('the cluster of a bank takes at most 29 actions to a zip without examples',
     click(/^On the masters$/),
     ...answer('By BGP'),
     () => designer.press('show-hosts'),
-    enter('Backups go to', 'backup.bank.example'),
+    enter('etcd backup target', 'backup.bank.example'),
     async () => {
       await page.keyboard.press('Control+k');
       await page.keyboard.type('ssh user');
       await page.getByRole('option').filter({ hasText: 'ssh user' }).first().click();
     },
-    enter('Log in over ssh as', 'ops'),
-    enter('Packages come from', 'https://nexus.bank.example/repository/k8s'),
+    enter('ssh user', 'ops'),
+    enter('Package source', 'https://nexus.bank.example/repository/k8s'),
     () => designer.press('show-settings'),
     enter('Round trip between zones', '8'),
     () => inspector.toggle('cluster.encryptSecrets').click(),

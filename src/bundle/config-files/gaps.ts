@@ -9,8 +9,7 @@ const texts = localizedTexts({
   value: { en: '{name}: {value}', as: 'chosen' },
   none: 'none',
   taken: 'Another location has the node label of {name} too, so neither gets it.',
-  enter:
-    'Quorate asks for interfaces and node labels under “Hosts”. On the command line, use {command}.',
+  enter: 'Enter them in Hosts, or run {command}.',
 });
 
 /** A line for the list of a draft, such as “Interface of lb-1: eth0”. */

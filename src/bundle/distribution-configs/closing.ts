@@ -17,7 +17,7 @@ const texts = localizedTexts({
   helmHere:
     'Install Helm on your computer, and check that {plugin} {version} supports your Kubernetes version. Then install the pod network.',
   check: 'Check the result.',
-  own: 'Install your network plugin now, with the pod network {pods}. No node is Ready without a plugin.',
+  own: 'Install your network plugin now, with the pod CIDR {pods}. No node is Ready without a plugin.',
 });
 
 /**

@@ -160,7 +160,9 @@ describe.each([
     expect(rows.join(' ')).toBe(ports);
     expect(readme.match(/(?<=`)(?:(?:udp|tcp)\/\d+|IP-in-IP)/g) ?? []).toEqual(rows);
     expect(off.test(file('.yaml'))).toBe(isOff);
-    expect(/ignore these.*Pod network/.test(readme)).toBe(podNetwork === 'flannel' && !isFlannel);
+    expect(/ignore these.*Network plugin/.test(readme)).toBe(
+      podNetwork === 'flannel' && !isFlannel,
+    );
   });
 
   it.each(['cilium', 'calico'])(

@@ -35,7 +35,7 @@ it.each([
   const { files } = buildDesignBundle(design, 'en');
   const all = files.map(({ content }) => content).join('');
   expect(all).toContain(setting);
-  expect(/ignore these.*Pod network/i.test(all)).toBe(port === undefined);
+  expect(/ignore these.*Network plugin/i.test(all)).toBe(port === undefined);
   const ports = connectionCsv(indexTopology(design), 'en').match(/\b(?:179|4789|8472)\b/g);
   expect([...new Set(ports)]).toEqual(port === undefined ? [] : [port]);
 });

@@ -44,7 +44,7 @@ it('stops a plan whose steps would write an assumed value', () => {
     return design;
   };
   expect(planWithTexts(assumed(3), assumed(5)).obstacles).toEqual([
-    expect.stringMatching(/^There are no steps yet.*Service network/),
+    expect.stringMatching(/^There are no steps yet.*Service CIDR/),
   ]);
   expect(planWithTexts(assumed(3), assumed(5)).plan.steps).toEqual([]);
   expect(planWithTexts(assumed(3), assumed(3)).obstacles).toEqual([]);

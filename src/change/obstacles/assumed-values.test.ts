@@ -24,9 +24,7 @@ it('has no steps while the networks of an import are guesses', async () => {
   const { topology: running } = await importFiles({ 'hosts.ini': inventory });
   const { plan, obstacles } = planWithTexts(running, withMoreMasters(running));
   expect(plan.steps).toEqual([]);
-  expect(obstacles).toEqual([
-    expect.stringMatching(/Kubernetes version, Pod network, Service network/),
-  ]);
+  expect(obstacles).toEqual([expect.stringMatching(/Kubernetes version, Pod CIDR, Service CIDR/)]);
 });
 
 it('does not move clients away from a name that it made up', () => {

@@ -280,20 +280,21 @@ describe('etcd', () => {
   });
 
   it('shows members, peers, quorum, learners and the masters that use them', () => {
+    // Three voters need 2, but four members would need 3.
     const design = topology()
-      .stacked(3)
+      .stacked(4)
       .with((document) => {
-        const member = document.etcdClusters[0]?.members[2];
+        const member = document.etcdClusters[0]?.members[3];
         if (member !== undefined) member.learner = true;
       })
       .build();
     expect(mermaidLinesOf(design, 'etcd')).toEqual(
       expect.arrayContaining([
-        'subgraph etcd["etcd (2 voters, quorum 2)"]',
+        'subgraph etcd["etcd (3 voters, quorum 2)"]',
         'master-1[("master-1<br/>master, etcd")]:::dbclass',
-        'master-3[("master-3<br/>master, etcd<br/>learner")]:::dbclass',
-        'master-1 <--> master-2 & master-3',
-        'master-2 <--> master-3',
+        'master-4[("master-4<br/>master, etcd<br/>learner")]:::dbclass',
+        'master-1 <--> master-2 & master-3 & master-4',
+        'master-2 <--> master-3 & master-4',
       ]),
     );
     expect(mermaidLinesOf(design, 'etcd', 'zh').join('\n')).toMatch('法定人数 2');

@@ -70,7 +70,6 @@ export const playedClusters: readonly PlayedCluster[] = [
     release: '1.37.3',
     traits: ['vip', 'haproxy', 'flannel'],
     plays: [
-      ['new-bundle', 0.8],
       ['zone-cut', 3.9],
       ['restore-copy', 56],
     ],

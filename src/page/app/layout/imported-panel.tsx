@@ -20,9 +20,7 @@ export function ImportedPanel(): ReactNode {
     <PanelFrame title={<ImportTitle />}>
       <ImportPanel
         leftOut={<NotImportedList />}
-        questions={
-          unknown.length === 0 ? null : <OpenQuestions facts={unknown} assumption={null} />
-        }
+        questions={unknown.length === 0 ? null : <OpenQuestions facts={unknown} />}
         onAdd={(files) => void add(files)}
       />
     </PanelFrame>

@@ -104,8 +104,8 @@ it('ends each later red with the first buttons, which add no error', () => {
       fc.pre(!isUnfinished(index) && judge(index).colour === 'red');
       const user = new LineUser(index.topology);
       const { are } = user.clickUntilDone();
-      if (!isFinishedVerdict(user.assessment.statement) && are !== 'cell')
-        user.fail('The line has no change left');
+      const isFinished = isFinishedVerdict(user.assessment.statement) || are === 'cell';
+      expect(isFinished || [user.sentence, ...user.story]).toBe(true);
       repaired(index.topology);
       if (user.assessment.statement.accepted.some((id) => index.domains.has(id)))
         withinLocations(index.topology);

@@ -199,11 +199,13 @@ function ClusterRowView({ cell, why, isUnusable = false }: ClusterRow): ReactEle
         <td className={styles['value']}>
           {cell.what === 'installer' ? <InstallerCell cell={cell} /> : <TextCell cell={cell} />}
         </td>
-        <td className={styles['why']}>{isStuck ? t('exampleName') : !isUnusable && say(why)}</td>
+        <td className={styles['why']}>
+          {isStuck ? t('exampleName') : !isUnusable && why && say(why)}
+        </td>
       </tr>
       {isUnusable && (
         <tr className={styles['reason']}>
-          <td colSpan={3}>{say(why)}</td>
+          <td colSpan={3}>{why && say(why)}</td>
         </tr>
       )}
       <CellErrorRows cells={[cell]} span={3} />

@@ -179,11 +179,12 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
             )}
             {rows.length > 0 && (
               <ul>
-                {rows.map(({ key, diagnostic }) => (
+                {rows.map(({ key, diagnostic, further: same = 0 }) => (
                   <ProblemRow
                     key={key}
                     row={key}
                     diagnostic={diagnostic}
+                    further={same}
                     open={open === key}
                     tabbable={tabbable === key}
                     onOpenChange={onOpenChange}

@@ -1,7 +1,6 @@
 import { CircleCheck, CircleHelp, CircleX, ListChecks, SearchX } from 'lucide-react';
 import { useMemo, useState, type ReactNode } from 'react';
 import { isUnfinished, nonEtcdDatastoreMessage } from '../../../design/graph/sketch.ts';
-import { fullVerdictText } from '../../../verdict/statement/statement.ts';
 import {
   useDocument,
   useSession,
@@ -21,6 +20,7 @@ import { NotImportedList } from './not-imported-list.tsx';
 import {
   groupDiagnostics,
   foldedGroups,
+  oneRowForEachLoss,
   withKeys,
   matchesFilter,
   type Listed,
@@ -60,7 +60,7 @@ function ProblemsPanelContent(): ReactNode {
       topology.components.length + topology.hosts.length + topology.endpoints.length === 0,
   );
   const isIncomplete = useDocument(({ topology }) => (topology.checks.leftOut ?? []).length > 0);
-  const { severity, category, fixableOnly, query, grouping } = useProblemsPanelState();
+  const { severity, category, fixableOnly, query, grouping, open } = useProblemsPanelState();
   const place = useElementOrder();
 
   const all = useMemo(() => withKeys(assessment?.diagnostics ?? []), [assessment]);
@@ -76,9 +76,11 @@ function ProblemsPanelContent(): ReactNode {
   const kept = useMemo(() => {
     const filter = { severity, category, fixableOnly, query };
     const fits = ({ diagnostic }: Listed): boolean => matchesFilter(filter, diagnostic, language);
-    const found = all.filter(fits);
+    const found = isFiltered ? all.filter(fits) : oneRowForEachLoss(all, open);
     // The assessment lists the cause first. A filter shows every match, so nothing folds then.
-    const first = found.filter((each) => each === all[0] && each.diagnostic.rule === cause);
+    const first = found.filter(
+      (each) => each.key === all[0]?.key && each.diagnostic.rule === cause,
+    );
     const folded = isFiltered ? [] : foldedGroups(found);
     const others = found.filter(
       (each) => each !== first[0] && (isFiltered || each.diagnostic.fold === undefined),
@@ -93,6 +95,7 @@ function ProblemsPanelContent(): ReactNode {
     };
   }, [
     all,
+    open,
     cause,
     waived,
     severity,
@@ -122,12 +125,10 @@ function ProblemsPanelContent(): ReactNode {
     );
   }
   const { unknown, statement } = assessment;
-  const depends =
-    statement.facts.length > 0 ? fullVerdictText({ ...statement, incomplete: undefined }) : null;
   const questions = (unknown.length > 0 || isIncomplete) && (
     <div className={styles['asked']} data-scrolls>
       <NotImportedList />
-      {unknown.length > 0 && <OpenQuestions facts={unknown} assumption={depends} />}
+      {unknown.length > 0 && <OpenQuestions facts={unknown} />}
     </div>
   );
   if (all.length + waived.length + unused.length === 0) {

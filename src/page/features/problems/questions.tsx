@@ -1,6 +1,4 @@
-import { CircleHelp } from 'lucide-react';
 import { useId, useState, type ReactNode } from 'react';
-import type { Message } from '../../../design/model/message.ts';
 import { factKey } from '../../../design/model/checks/unknown-facts.ts';
 import { focusHostsCell } from '../../platform/react/hosts-cell.ts';
 import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
@@ -16,27 +14,19 @@ const portion = { first: 8, next: 100 } as const;
 
 export interface QuestionsProps {
   readonly facts: readonly OpenFact[];
-  readonly assumption: Message | null;
 }
 
 /**
  * Lists the unknown facts of the design. A question has buttons for its answers. Any other fact is
  * a button that opens its field.
  */
-export function OpenQuestions({ facts, assumption }: QuestionsProps): ReactNode {
+export function OpenQuestions({ facts }: QuestionsProps): ReactNode {
   const t = useTexts(texts);
-  const { say } = useText();
   const [most, setMost] = useState<number>(portion.first);
   const others = facts.filter(({ question }) => question === null);
   const shown = others.slice(0, most);
   return (
     <section className={styles['questions']} aria-label={t('questions')}>
-      {assumption !== null && (
-        <p className={styles['assumption']}>
-          <CircleHelp size={16} aria-hidden />
-          {say(assumption)}
-        </p>
-      )}
       <ul>
         {facts.map(
           (fact) => fact.question !== null && <OpenQuestionRow key={fact.key} fact={fact} />,

@@ -82,6 +82,17 @@ ruleTester(rule, {
         : { fix: 'none' as const }),
     })),
     {
+      name: 'a CIDR as the network plugin',
+      topology: validDesign().cluster({
+        podNetwork: '10.50.0.0/16',
+        podSubnets: ['10.244.0.0/16', 'fd00:10::/56'],
+      }),
+      diagnostics: [{ messageId: 'pluginCidr' }],
+      fix: 'suggestion',
+      fixed: ({ cluster: { podNetwork, podSubnets } }) =>
+        expect([podNetwork, podSubnets]).toEqual([undefined, ['10.50.0.0/16', 'fd00:10::/56']]),
+    },
+    {
       name: 'an address as the interface',
       topology: validDesign().with(({ hosts }) => {
         for (const host of hosts) host.interface = 'ens3';
