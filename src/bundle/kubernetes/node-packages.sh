@@ -42,7 +42,7 @@ with_apt() {
             apt_update >"$work/said" || die "$missing apt cannot read all sources. Check the version and the errors above. An expired key needs gpg on the node, and a current Release.key at the source."
             # A download also finds a package that a mirror only lists. -y refuses a downgrade, as it will later.
             mkdir -p "$work/archives/partial"
-            apt-get install -y --download-only -o Debug::NoLocking=1 -o Dir::Cache::Archives="$work/archives" --allow-change-held-packages $wanted >>"$work/said" || { tail -n 8 "$work/said"; die "$missing $advice"; }
+            apt-get install -y --no-remove --download-only -o Debug::NoLocking=1 -o Dir::Cache::Archives="$work/archives" --allow-change-held-packages $wanted >>"$work/said" || { tail -n 8 "$work/said"; die "$missing $advice"; }
             ;;
         # An upgrade removes the hold.
         install) apt_update; apt_install --allow-change-held-packages $wanted; apt-mark hold "$@" ;;

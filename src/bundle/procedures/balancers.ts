@@ -1,3 +1,5 @@
+import { haproxyTimers } from '../../design/model/default-timers.ts';
+import { readyPort } from '../load-balancer/haproxy.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { virtualIps, virtualAddress, vipHostsOf } from '../../design/graph/virtual-ips.ts';
 import type { LoadBalancer, VipEndpoint } from '../../design/model/topology.ts';
@@ -38,6 +40,9 @@ export function waitForVipHolders(count: 0 | 1, { address, holders }: VipHolders
 
 /** Fails unless the load balancer on the same host responds. */
 export const balancerResponds = 'curl -fsS http://127.0.0.1:8404/alive';
+
+/** Fails unless HAProxy on the same host reaches a master. It trusts all until their first check. */
+const reachesMaster = `sleep ${haproxyTimers.connect} && curl -fsS http://127.0.0.1:${readyPort}/ready`;
 
 /** Fails unless the load balancers on these hosts respond. */
 export function balancersAliveCheck(hosts: readonly SiteHost[]): string {
@@ -177,6 +182,7 @@ export function installBalancerSteps({
         : stepText({ en: 'The load balancer responds.' }),
       stepCommands(
         balancersAliveCheck([at]),
+        ...(balancer.software === 'haproxy' ? [onHost(at, reachesMaster)] : []),
         ...(hasVip ? [onHost(at, 'systemctl is-active keepalived')] : []),
         ...held.map((each) => waitForVipHolders(1, each)),
       ),
