@@ -89,19 +89,20 @@ export const playedClusters: readonly PlayedCluster[] = [
     isEarlier: true,
     release: '1.32.3',
     traits: ['vip', 'haproxy', 'balancer-on-master', 'flannel'],
-    plays: [['spread'], ['after-plan', 0.7]],
+    plays: [['spread'], ['edited-manifests', 2]],
   },
   {
     design: 'vip-on-masters-older',
     release: '1.32.3',
     traits: ['vip', 'haproxy', 'balancer-on-master', 'flannel'],
     plays: [
-      ['plan-upgrade', 2.4],
-      ['edited-manifests', 2],
+      ['plan-upgrade', 2.5],
+      ['after-plan', 0.6],
     ],
   },
   {
     design: 'handwritten',
+    isEarlier: true,
     release: '1.37.3',
     traits: ['vip', 'haproxy', 'flannel'],
     plays: [
