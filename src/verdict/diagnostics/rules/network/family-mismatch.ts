@@ -30,6 +30,7 @@ export const rule = ruleOnDesign({
   },
   why: 'An address works only on hosts with the same IP family. Kubernetes also rejects service networks in a family that pods or API servers do not have.',
   remedy: 'Use one family throughout, or give networks, masters and endpoints both.',
+  remedies: { twice: 'Remove all but one of these networks from “Pod CIDR” or “Service CIDR”.' },
   brief: ({ messageId }) => {
     if (messageId === 'twice') return { en: '{networks} are all {family}' };
     return messageId === 'installer'
