@@ -14,7 +14,7 @@ test('a template becomes real with a network and the keyboard', async ({ unopene
   await expect(hosts.locator('tr[data-open]')).toHaveCount(11);
   await expect(hosts).toContainText(label('hosts:footer.count', { count: 11 }));
 
-  await designer.hostsCell('Host network').click();
+  await designer.hostsCell('Host subnet').click();
   await keyboard.type('10.20.0.0/24');
   await expect(designer.hostsCell('Address of master-1')).toHaveValue('10.20.0.21');
   await expectAccessible(designer, 'filling addresses', '[data-panel=hosts]');

@@ -114,7 +114,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
   await test.step('addresses for all', async () => {
     await press('Control+k');
     await choose(label('app:actions.show-hosts'));
-    const fill = designer.hostsCell('Host network');
+    const fill = designer.hostsCell('Host subnet');
     await expect(fill).toBeVisible();
     await walkTo(designer.hostsCell('Cluster name'), 'Tab');
     await press('Control+End');

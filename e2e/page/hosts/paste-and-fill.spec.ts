@@ -99,7 +99,7 @@ test('a thousand hosts get their addresses, and only the rows in view are drawn'
   await hosts.getByRole('rowheader').nth(19).hover();
   await page.mouse.wheel(0, 20_000);
   await expect(hosts.getByRole('rowheader', { name: /\D51\d$/ }).first()).toBeAttached();
-  await designer.hostsCell('Host network').click();
+  await designer.hostsCell('Host subnet').click();
   await page.keyboard.type('10.20.0.0/16\n');
   await hosts.getByRole('button', namedBy('hosts:keep')).click();
   await expect(hosts).toContainText(label('hosts:footer.done'));
@@ -139,7 +139,7 @@ test('the line leads on after IPv6 addresses, and to the cell of a duplicate', a
   const address = (name: string) => hosts.getByRole('textbox', { name: `Address of ${name}` });
   await designer.startFrom('stacked-3-zones');
   await designer.openPanel('hosts');
-  await designer.hostsCell('Host network').click();
+  await designer.hostsCell('Host subnet').click();
   await page.keyboard.type('fd00:20::/64\n');
   await hosts.getByRole('button', namedBy('hosts:keep')).click();
   await expect(verdict.sentence).toContainText('master-1, master-2, master-3');
