@@ -288,7 +288,7 @@ it.each([
   const { out } = await runCli(
     `edit ${installer}.json --start a.csv --set cluster.installer=${installer}`,
   );
-  expect(out).toContain('unknown');
+  expect(out).toContain('Not checked');
   expect(out.includes('where etcd runs')).toBe(asks);
   const empty = emptyTopology('new');
   const pasted = designFromPastedHosts(mastersCsv(3), {
