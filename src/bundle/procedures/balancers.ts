@@ -42,7 +42,7 @@ export function waitForVipHolders(count: 0 | 1, { address, holders }: VipHolders
 export const balancerResponds = 'curl -fsS http://127.0.0.1:8404/alive';
 
 /** Fails unless HAProxy on the same host reaches a master. It trusts all until their first check. */
-const reachesMaster = `sleep ${haproxyTimers.connect} && curl -fsS http://127.0.0.1:${readyPort}/ready`;
+const reachesMaster = `sleep ${haproxyTimers.connect + 1} && curl -fsS http://127.0.0.1:${readyPort}/ready`;
 
 /** Fails unless the load balancers on these hosts respond. */
 export function balancersAliveCheck(hosts: readonly SiteHost[]): string {
