@@ -20,7 +20,7 @@ test('axe finds no violations in any state of the page', async ({ designer }) =>
   await expect(problems.list.getByRole('listitem').first()).toBeVisible();
   await expectAccessibleInBothThemes(designer, 'design');
 
-  await problems.expand('lb/shared-domain');
+  await problems.expand('failure-domain/zone-not-survived');
   await expect(problems.list).toContainText(partOfLabel('problems:whatToDo'));
   await expectAccessible(designer, 'problem with fix', panel);
 

@@ -137,18 +137,15 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     await press('m');
     await choose('zone-a');
     await expect(heard).toHaveText(/^Fails if zone-a is lost/);
-    const row = problems.of('failure-domain/zone-not-survived');
+    const row = problems.of('etcd/two-zones');
     await press('Control+k');
     await choose(label('app:actions.show-problems'));
     await expect(row).toHaveCount(1);
     await walkTo(page.locator('[data-panel=problems] li :focus'), 'Tab');
     await press('Home');
-    await walkTo(
-      row.getByRole('button', { name: 'failure-domain/zone-not-survived' }),
-      'ArrowDown',
-    );
+    await walkTo(row.getByRole('button', { name: 'etcd/two-zones' }), 'ArrowDown');
     await press('f');
-    await expect(problems.fix('failure-domain/zone-not-survived')).toBeFocused();
+    await expect(problems.fix('etcd/two-zones')).toBeFocused();
     await press('Enter');
     await expect(row).toHaveCount(0);
     await expect(verdict.survives('zone')).toBeVisible();

@@ -17,7 +17,8 @@ test('AWS in three named zones is green after eight actions, and its zip has Ter
     () => canvas.rename(canvas.shape('zone', 'zone-a'), 'eu-west-1a'),
     click('Choose…'),
     async () => {
-      await expect(designer.frontChoice('outside')).toContainText('Recommended');
+      // The card is amber until the cloud has a name, so it must not say “Recommended”.
+      await expect(designer.frontChoice('outside')).toContainText('Usual choice');
       await designer.frontChoice('aws').click();
     },
   ];

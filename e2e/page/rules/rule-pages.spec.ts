@@ -15,6 +15,7 @@ test('a problem links to the page of its rule, with two pictures, and back', asy
   const { page, problems, rules } = designer;
   await designer.startFrom('bad-load-balancers-one-zone');
   await designer.openPanel('problems');
+  await problems.expand('failure-domain/zone-not-survived');
   await problems.expand(rule);
   await problems.of(rule).getByRole('button', namedBy('problems:about')).click();
   await expect(rules.title(sharedDomain.title.en)).toBeVisible();

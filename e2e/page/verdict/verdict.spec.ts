@@ -49,6 +49,10 @@ test('moving one of two load balancers to another zone solves the problem', asyn
   const { canvas, problems, verdict } = designer;
   await designer.startFrom('bad-load-balancers-one-zone');
   await designer.openPanel('problems');
+  // Both problems are about the loss of zone-a, so they share a row until it is open.
+  await expect(problems.of('failure-domain/zone-not-survived')).toContainText('+1');
+  await expect(problems.of('lb/shared-domain')).toHaveCount(0);
+  await problems.expand('failure-domain/zone-not-survived');
   await expect(problems.of('lb/shared-domain')).toHaveCount(1);
   await expect(verdict.fails('zone-a')).toBeVisible();
   const balancer = canvas.shape('load-balancer', 'lb-2');
@@ -60,11 +64,11 @@ test('moving one of two load balancers to another zone solves the problem', asyn
   await canvas.dragInto(canvas.shape('host', 'lb-2'), 'zone', 'zone-c');
   await expect(balancer).not.toHaveAccessibleName(partOfLabel('canvas:aria.warning'));
   await designer.openPanel('problems');
-  await expect(problems.of('lb/shared-domain')).toHaveCount(0);
+  await expect(problems.of('failure-domain/zone-not-survived')).toHaveCount(0);
   await expect(verdict.survives('zone')).toBeVisible();
   await designer.undoButton().click();
   await designer.openPanel('problems');
-  await expect(problems.of('lb/shared-domain')).toHaveCount(1);
+  await expect(problems.of('failure-domain/zone-not-survived')).toHaveCount(1);
 });
 
 test('a fix previews its changes, also to the files, and is one step', async ({
