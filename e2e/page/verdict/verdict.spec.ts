@@ -54,6 +54,8 @@ test('moving one of two load balancers to another zone solves the problem', asyn
   await expect(problems.of('lb/shared-domain')).toHaveCount(0);
   await problems.expand('failure-domain/zone-not-survived');
   await expect(problems.of('lb/shared-domain')).toHaveCount(1);
+  // An open row previews its fix on the canvas.
+  await problems.list.getByRole('button', namedBy('problems:less')).click();
   await expect(verdict.fails('zone-a')).toBeVisible();
   const balancer = canvas.shape('load-balancer', 'lb-2');
   await expect(balancer).toHaveAccessibleName(partOfLabel('canvas:aria.warning', { count: 1 }));
