@@ -41,7 +41,10 @@ export function waitForVipHolders(count: 0 | 1, { address, holders }: VipHolders
 /** Fails unless the load balancer on the same host responds. */
 export const balancerResponds = 'curl -fsS http://127.0.0.1:8404/alive';
 
-/** Fails unless HAProxy on the same host reaches a master. It trusts all until their first check. */
+/**
+ * Fails unless HAProxy on the same host reaches a master. The pause is needed because HAProxy counts
+ * each master as up until its first check has failed.
+ */
 const reachesMaster = `sleep ${haproxyTimers.connect + 1} && curl -fsS http://127.0.0.1:${readyPort}/ready`;
 
 /** Fails unless the load balancers on these hosts respond. */
