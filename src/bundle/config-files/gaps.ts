@@ -9,7 +9,7 @@ const texts = localizedTexts({
   value: { en: '{name}: {value}', as: 'chosen' },
   none: 'none',
   taken: 'Another location has the node label of {name} too, so neither gets it.',
-  enter: 'Enter them in Hosts, or run {command}.',
+  enter: 'Enter them in Hosts, or with a command such as {command}.',
 });
 
 /** A line for the list of a draft, such as “Interface of lb-1: eth0”. */
