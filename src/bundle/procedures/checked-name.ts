@@ -1,9 +1,16 @@
-import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';
-import type { SiteHost } from '../../design/site/site.ts';
+import { isHealthCheckedDns } from '../../design/model/load-balancing/dns-settings.ts';
+import { dnsName, type ApiEndpoint } from '../../design/site/api-endpoint.ts';
+import type { Site, SiteHost } from '../../design/site/site.ts';
 import { command } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { onAll } from '../shell/remote.ts';
 import { byHand, stepCommands, type StepCommands } from '../shell/step.ts';
+
+export function healthCheckedApiName({
+  endpoint: { endpoint, host = '' },
+}: Site): string | undefined {
+  return isHealthCheckedDns(endpoint) ? dnsName(host) : undefined;
+}
 
 /**
  * Returns a check that `nodes` resolve the API's health-checked name through DNS, bypassing

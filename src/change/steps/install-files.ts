@@ -25,8 +25,11 @@ import { planKubeadmUpload } from './kubeadm-upload.ts';
 import type { OldNameLine } from './old-name.ts';
 import { etcdCertificateItems } from './certificates.ts';
 import { isHealthCheckedDns } from '../../design/model/load-balancing/dns-settings.ts';
-import { dnsName } from '../../design/site/api-endpoint.ts';
-import { gslbLookupCheck, requestGslbName } from '../../bundle/procedures/checked-name.ts';
+import {
+  gslbLookupCheck,
+  healthCheckedApiName,
+  requestGslbName,
+} from '../../bundle/procedures/checked-name.ts';
 import { networkTeamPage } from '../../bundle/load-balancer/network-team.ts';
 import { livingMaster } from '../cluster-state/living-hosts.ts';
 import { restartKubeProxyItems } from './move-clients.ts';
@@ -212,10 +215,6 @@ export function planInstallation(
     record: [...upload.run, ...restartProxy],
     check: [stepCommands(...hosts.flatMap((at) => installScriptCall(at, folder, '--check')))],
   };
-}
-
-function healthCheckedApiName({ endpoint: { endpoint, host = '' } }: Site): string | undefined {
-  return isHealthCheckedDns(endpoint) ? dnsName(host) : undefined;
 }
 
 function warningForHosts(hosts: readonly SiteHost[], text: Localized): Message[] {
