@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { buildBundle } from '../../../bundle/bundle.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
-import { distributionDesign } from '../../../testing/distribution-designs.ts';
+import { chooseInstaller, distributionDesign } from '../../../testing/distribution-designs.ts';
+import type { Topology } from '../../../design/model/topology.ts';
 import { importFiles } from '../../../testing/imported.ts';
 import { fullVerdictText } from '../../../verdict/statement/statement.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
@@ -17,3 +18,29 @@ it.each([
   const { topology } = await importFiles(Object.fromEntries(files));
   expect(renderMessage(fullVerdictText(judge(indexTopology(topology))), 'en')).toMatch(verdict);
 });
+
+it.each([
+  ['k3s', true, /^Survives any one host/],
+  ['k3s', false, /^Fails if .* stops/],
+  ['rke2', false, /^Fails if .* stops/],
+  ['kubeadm', true, /^Survives any one host/],
+  ['kubeadm', false, /^Fails if .* stops/],
+] as const)(
+  'judges %s with a DaemonSet that names its API server: %s',
+  async (id, names, verdict) => {
+    const k3s = distributionDesign({ installer: 'k3s' });
+    const filesOf = (design: Topology) =>
+      buildBundle(design, { language: 'en', download: 'configs' }).files.filter(({ path }) =>
+        path.startsWith('hosts/'),
+      );
+    const { content: manifest } = filesOf(k3s).find(({ path }) => path.endsWith('kube-vip.yaml'))!;
+    const others = filesOf(chooseInstaller(id, k3s)).filter(
+      ({ path }) => !path.includes('kube-vip'),
+    );
+    const { topology } = await importFiles({
+      ...Object.fromEntries(others.map(({ path, content }) => [path, content])),
+      'kube-vip.yaml': names ? manifest : manifest.replaceAll('KUBERNETES_SERVICE_', 'UNUSED_'),
+    });
+    expect(renderMessage(judge(indexTopology(topology)).sentence, 'en')).toMatch(verdict);
+  },
+);
