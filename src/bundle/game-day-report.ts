@@ -40,7 +40,7 @@ const mostDrills = 60;
 const texts = localizedTexts({
   title: 'Game day',
   intro:
-    'Run one drill at a time, easiest first. If a row names several, one of them is enough. Keep the client running in a second window, and wait until everything is healthy before the next drill. Times without “at least” are upper limits, from the timeouts in this bundle’s configs.',
+    'Run one drill at a time, easiest first. If a row names several, one of them is enough. Keep the client running in a second window, and wait until everything is healthy before the next drill. The times follow from the timeouts in this bundle’s configs. They are upper limits, unless the row adds a delay of unknown length.',
   client: 'Client: `while sleep 0.5; do kubectl get --raw /readyz || date; done`',
   stays:
     '{endpoint} stays where a drill moved it (nopreempt), but the times below assume that {host} holds it. Move it back after each drill: run `systemctl restart keepalived` on the host that holds it.',

@@ -20,7 +20,7 @@ const texts = localizedTexts({
   step: '{number}. {what}',
   moves: '{endpoint}: from {from} to {to} in {time}. {why}.',
   taken: '{endpoint}: {to} takes over in {time}. {why}.',
-  lost: '{endpoint}: no host holds it. {why}.',
+  lost: '{endpoint} no longer answers. {why}.',
   interrupted: '{time}: {what}.',
 });
 

@@ -268,7 +268,7 @@ it.each([
   [2500, '15,10,2'],
   [5000, '15,10,2'],
   [7200, '20,15,2'],
-])('lets kube-vip outlast an election with a timeout of %i ms', (timeout, timers) => {
+])('fits the timers of kube-vip to an election timeout of %i ms', (timeout, timers) => {
   const design = distributionDesign({ installer: 'k3s' });
   design.etcdClusters[0]!.electionTimeout = timeout;
   const manifest = buildDesignBundle(design, 'en').files.find(({ path }) =>

@@ -34,7 +34,7 @@ const texts = localizedTexts({
   justMoves: '{endpoint} moves from {from} to {to} in {time}.',
   justAppears: '{to} takes {endpoint} in {time}.',
   headline: '{result}. {details}',
-  lost: '{from} loses {endpoint}, and no host takes it: {why}',
+  lost: '{endpoint} was on {from}, and no longer answers: {why}',
   stuck: '{endpoint} should move from {from} to {to}, but does not: {why}',
   stays: '{endpoint} stays on {holder}',
   interruption: '{what}: {time}',

@@ -45,7 +45,8 @@ export interface LeaseTimers {
 
 /**
  * Returns kube-vip's default timers (cmd/kube-vip.go), extended to the longest election of etcd. A
- * renewal is a write, so a shorter `renewDeadline` would make a healthy holder drop the VIP.
+ * renewal is a write, so with a shorter `renewDeadline` any long election would cost the VIP. A
+ * renewal that hangs still can: see `kubeVipDelays`.
  */
 export function kubeVipLeaseOf(topology: Topology): LeaseTimers {
   if (topology.cluster.installer === 'kubekey') return kubekeyVipLease;

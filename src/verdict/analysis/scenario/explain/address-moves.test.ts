@@ -122,13 +122,13 @@ describe('VIPs', () => {
   it('of kube-vip move when the lease has run out', () => {
     const kubeVip = topology().stacked(3).kubeVip('');
     const moved = scenarioTexts(kubeVip, { failed: ['m1:kube-vip'] });
-    expect(moved[0]?.moves).toEqual(['kube-vip: m1 > m2, 13–19.4 s']);
+    expect(moved[0]?.moves).toEqual(['kube-vip: m1 > m2, 13–26.8 s']);
     const [back] = scenarioTexts(kubeVip, { failed: [] }, { failed: ['m1'] });
     expect(back).toMatchObject({ moves: [], stays: ['kube-vip: m2'] });
     const lost = { failed: ['e1', 'e2'] };
     expect(scenarioTexts(kubeVip, lost)[0]?.moves).toEqual(['kube-vip: m1 > null, for good']);
     expect(scenarioTexts(kubeVip, { failed: [] }, lost)[0]?.moves).toEqual([
-      'kube-vip: null > m1, 0–4.4 s',
+      'kube-vip: null > m1, 0–7.4 s',
     ]);
   });
 });

@@ -25,9 +25,10 @@ import {
 import type { AddressMove, Duration, Interruption } from '../scenario-report.ts';
 import type { SideState } from '../../verdict.ts';
 import { checkPaceOf, failureDetectionTime } from './backend-notice.ts';
-import { leaseTakeoverTime } from './lease.ts';
+import { arpDelay, kubeVipTakeoverTime } from './lease.ts';
 import { roundForSentence, nameMessage } from './names.ts';
 import type { Situation, HolderChange } from './situation.ts';
+import { isRunningCluster } from '../../../../design/model/checks/unknown-facts.ts';
 
 const texts = localizedTexts({
   silent:
@@ -52,11 +53,13 @@ const texts = localizedTexts({
   healed:
     '{from} releases the VIP at the next advertisement from {to} (advert_int {advert} s), which announces itself every {refresh} s',
   nobody: 'Clients here cannot reach a working load balancer that is the only holder of the VIP',
-  lease: 'The lease of {from} expires after {duration} s. The others retry about every {retry} s',
+  lease:
+    'The lease of {from} expires after {duration} s. The others retry about every {retry} s, and the new holder announces the VIP within {arpDelay} s',
+  leaseAssumed:
+    'The lease of {from} is assumed to expire after {duration} s, because an import does not read the timers of kube-vip',
   leaseFirst:
     'The lease can be acquired once the API accepts writes. Masters retry about every {retry} s',
-  leaseLost:
-    'Clients here reach no master that can renew the lease. The holder gives up the VIP after {deadline} s',
+  leaseLost: 'Clients here reach no master that can renew the lease',
   session:
     'Unless the last holder releases the VIP, Talos waits until that holder’s etcd session of {seconds} s expires',
   noMaster: 'Clients here reach no working master at the VIP',
@@ -200,10 +203,10 @@ function leaseMoveTiming(now: Situation, from: string | null, to: string | null)
   const { topology } = now.index;
   const { vip } = installerOf(topology.cluster);
   const lease = kubeVipLeaseOf(topology);
-  const { duration, renewDeadline: deadline, retryPeriod: retry } = lease;
+  const { duration, retryPeriod: retry } = lease;
   if (to === null) {
     const hasLease = vip === undefined;
-    return { takes: null, why: message(hasLease ? texts.leaseLost : texts.noMaster, { deadline }) };
+    return { takes: null, why: message(hasLease ? texts.leaseLost : texts.noMaster) };
   }
   if (vip === 'etcd') {
     // Add three etcd election timeouts: up to two for an election, and one by which the new leader
@@ -211,15 +214,11 @@ function leaseMoveTiming(now: Situation, from: string | null, to: string | null)
     const max = talosVipSession + 3 * longestElectionTimeout(topology);
     return { takes: { min: 0, max }, why: message(texts.session, { seconds: talosVipSession }) };
   }
-  const takeover = leaseTakeoverTime(lease);
-  if (from === null) {
-    return {
-      takes: { min: 0, max: takeover.max - duration },
-      why: message(texts.leaseFirst, { retry }),
-    };
-  }
+  const takes = kubeVipTakeoverTime(lease, from !== null);
+  if (from === null) return { takes, why: message(texts.leaseFirst, { retry }) };
+  const text = isRunningCluster(topology) ? texts.leaseAssumed : texts.lease;
   return {
-    takes: takeover,
-    why: message(texts.lease, { from: nameMessage(now.index, from), duration, retry }),
+    takes,
+    why: message(text, { from: nameMessage(now.index, from), duration, retry, arpDelay }),
   };
 }

@@ -27,6 +27,7 @@ import type { Situation } from './situation.ts';
 import { awsZoneInterruptions } from './aws-zone-interruptions.ts';
 import { dnsFailoverDelays } from './dns-names.ts';
 import { installedEtcdAccess } from '../../../../design/graph/embedded-etcd.ts';
+import { kubeVipDelays } from './kube-vip-delays.ts';
 
 const texts = localizedTexts({
   election:
@@ -60,6 +61,7 @@ export function interruptionsBetween(
     ...killedKeepalivedDelays(before, now, side),
     ...etcdElectionDelays(before, now, side),
     ...etcdClientTimeouts(before, now),
+    ...kubeVipDelays(before, now, side),
     ...backendRemovalDelays(before, now, side),
     ...nodeProxyDelays(before, now, side),
     ...dnsFailoverDelays(before, now, side),

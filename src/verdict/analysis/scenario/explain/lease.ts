@@ -15,3 +15,15 @@ const jitter = 1.2;
 export function leaseTakeoverTime({ duration, retryPeriod }: LeaseTimers): Duration {
   return { min: duration - retryPeriod, max: duration + retryPeriod * (1 + jitter) };
 }
+
+/** Seconds until kube-vip first announces a VIP that it has taken. Source: its pkg/arp/arp.go. */
+export const arpDelay = 3;
+
+/**
+ * Returns the time until clients reach a new holder of a kube-vip. If the lease `wasHeld`, a
+ * candidate waits twice: it counts the lease from when it sees the last renewal.
+ */
+export function kubeVipTakeoverTime(lease: LeaseTimers, wasHeld: boolean): Duration {
+  const { min, max } = wasHeld ? leaseTakeoverTime(lease) : { min: 0, max: 0 };
+  return { min, max: max + lease.retryPeriod * (1 + jitter) + arpDelay };
+}
