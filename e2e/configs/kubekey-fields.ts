@@ -37,6 +37,7 @@ export const kubekeyConfig: KnownFields = {
     },
     etcd: {
       deployment_type: 'string',
+      image: { registry: 'string', tag: 'string' },
       env: {
         heartbeat_interval: 'integer',
         election_timeout: 'integer',

@@ -1,10 +1,6 @@
 import { vipHostsOf, virtualIps } from '../design/graph/virtual-ips.ts';
 import { exampleInterface } from '../design/model/checks/example-values.ts';
-import {
-  installers,
-  isDistribution,
-  type InstallerId,
-} from '../design/model/control-plane/installer.ts';
+import { installers, type InstallerId } from '../design/model/control-plane/installer.ts';
 import { localizedTexts, message, verbatim, type Message } from '../design/model/message.ts';
 import { propertyLabels } from '../design/model/properties/registry.ts';
 import {
@@ -90,7 +86,7 @@ function ignoredClusterKeys(
 
 function ignoredEtcdKeys(id: InstallerId, context: ExportContext): string[] {
   const { cluster: etcd } = clusterEtcd(context);
-  if (!isDistribution(id) || etcd === undefined) return [];
+  if (id === 'kubeadm' || etcd === undefined) return [];
   const keys = ['certificateDays', ...(etcd.placement === 'external' ? ['version'] : [])];
   return keys.filter((key) => hasSettingValue(etcd[key]));
 }

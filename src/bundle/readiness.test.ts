@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { templates } from '../design/model/templates/registry.ts';
 import { verbatim } from '../design/model/message.ts';
 import { buildDesignBundle } from './design-bundle.ts';
-import { hostFiles, installCommand } from './inventories/host-files.ts';
+import { hostFiles } from './inventories/host-files.ts';
 import { readinessOf } from './readiness.ts';
 
 const design = templates.find(({ id }) => id === 'stacked-3-zones')!.build();
@@ -32,10 +32,3 @@ it('misses a file of a tool only for that tool, and puts errors first', () => {
   ]);
   expect(readinessOf({ ...draft, errors: reasons })).toBe('errors');
 });
-
-it.each(['kubespray', 'kubekey', 'kubeasz'] as const)(
-  'has the command of %s in its file',
-  (tool) => {
-    expect(contentOf(hostFiles[tool])).toContain(installCommand(tool, design.cluster));
-  },
-);

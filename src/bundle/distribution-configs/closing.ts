@@ -1,4 +1,8 @@
-import type { DistributionId } from '../../design/model/control-plane/installer.ts';
+import {
+  hasInventory,
+  type DistributionId,
+  type InventoryId,
+} from '../../design/model/control-plane/installer.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
@@ -50,15 +54,15 @@ const onOwnComputer: AdminShell = { variables: 'env KUBECONFIG=private/kubeconfi
 
 /** Returns `postInstallSteps` for the README of an installer. */
 export function postInstallReadmeSteps(
-  id: DistributionId,
+  id: DistributionId | InventoryId,
   nodes: ClusterNodes,
   shell = onOwnComputer,
 ): ReadmeStep[] {
   const { run, check } = postInstallSteps(clusterAccess(shell.variables, shell.through), {
-    podNetwork: installPodNetworkItems(id, nodes, shell),
-    // Only on Talos does the script patch the scheduling rules of CoreDNS. The other installers
-    // restore their own rules, and on RKE2 and k0s the patch could block a rollout.
-    dnsOptions: id === 'talos' ? [] : ['--keep-rules'],
+    podNetwork: hasInventory(id) ? [] : installPodNetworkItems(id, nodes, shell),
+    // k3s, RKE2 and k0s keep their own scheduling rules for CoreDNS, because they restore them, and
+    // on RKE2 and k0s a patch could block a rollout.
+    dnsOptions: id === 'talos' || hasInventory(id) ? [] : ['--keep-rules'],
   });
   return [
     ...run.flatMap((item, at): ReadmeStep[] =>

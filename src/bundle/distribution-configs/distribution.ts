@@ -14,11 +14,14 @@ export function numberedReadmeSteps(steps: readonly ReadmeStep[], first = 1): Bl
 }
 
 /** What the README says about one installer. */
-export interface DistributionGuide {
+export interface InstallerGuide {
   readonly steps: readonly ReadmeStep[];
+  readonly facts: readonly Inline[];
+}
+
+export interface DistributionGuide extends InstallerGuide {
   /** How the first master is replaced while the others have the quorum. */
   readonly replacement: ReadmeStep;
-  readonly facts: readonly Inline[];
   /** Steps that recover the cluster after etcd has lost its quorum. */
   readonly quorumSteps?: readonly ReadmeStep[] | undefined;
 }

@@ -4,7 +4,7 @@ import type { SiteHost } from '../../design/site/site.ts';
 import { sh } from '../../format/shell.ts';
 import { pipeStdinToHosts, runOnHosts, uploadHostFolders } from '../shell/remote.ts';
 import { makeSecretsFolder } from './distribution.ts';
-import { apiUrlForClients, type ClusterNodes } from './nodes.ts';
+import { printKubeconfig, type ClusterNodes } from './nodes.ts';
 import {
   rancherFolder,
   rancherSharedFiles,
@@ -25,7 +25,7 @@ export const makeRancherTokens = [
 
 /** Returns a command for a master that prints its kubeconfig, with the API endpoint as server. */
 export function printRancherKubeconfig(id: RancherId, nodes: ClusterNodes): string {
-  return `sed "s#server: .*#server: ${apiUrlForClients(nodes)}#" ${rancherFolder(id)}/${id}.yaml`;
+  return printKubeconfig(nodes, `${rancherFolder(id)}/${id}.yaml`);
 }
 
 /**

@@ -5,6 +5,8 @@ import { withAddressesByName } from '../../testing/planned.ts';
 import { TopologyBuilder, topology } from '../../testing/topology-builder.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 import { printedVerdict } from '../../testing/printed-verdict.ts';
+import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
 
 function bundleFileReader(
   installer: InstallerId,
@@ -96,7 +98,8 @@ it('installs nothing of kubeadm with a load balancer on a master of Kubespray', 
     topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100'),
   );
   expect(file('install.sh')).toContain('haproxy');
-  expect(file('install.sh') + file('README.md')).not.toMatch(/\/etc\/kubernetes|setup\.sh/);
+  expect(file('install.sh')).not.toMatch(/\/etc\/kubernetes|setup\.sh/);
+  expect(file('README.md')).not.toMatch(/\/etc\/kubernetes\/(?!admin\.conf)|setup\.sh/);
 });
 
 it('lets the nodes of Talos reach each other’s API', () => {
@@ -134,4 +137,29 @@ it('gives the verdict of the design, although the files answer its open question
       checks.unknown = [{ fact: 'load-balancers' }];
     });
   expect(bundleFileReader('k3s', open)('README.md')).toContain(printedVerdict(open.build()));
+});
+
+it.each([
+  ['kubeadm', true],
+  ['kubespray', false],
+  ['kubekey', false],
+  ['kubeasz', false],
+] as const)('assumes a version and a certificate lifetime for the etcd of %s: %s', (id, does) => {
+  const open = topology()
+    .profile('production')
+    .controlPlanes(3)
+    .externalEtcd(3)
+    .with(({ checks, etcdClusters: [etcd] }) => {
+      Object.assign(etcd!, {
+        version: '',
+        certificateDays: undefined,
+        certificateRenewal: undefined,
+      });
+      checks.unknown = [{ fact: 'etcd-version', element: etcd!.id }];
+    });
+  const design = designWithInstaller(id, open.build());
+  expect(bundleFileReader(id, open)('README.md').includes('Version of etcd')).toBe(does);
+  expect(
+    runDiagnostics(indexTopology(design)).some(({ rule }) => rule === 'security/cert-short'),
+  ).toBe(does);
 });

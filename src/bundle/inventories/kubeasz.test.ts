@@ -53,15 +53,14 @@ describe('kubeasz', () => {
         'cluster_dir="/etc/kubeasz/clusters/kubernetes"',
       ]),
     );
-    expect(notes).toHaveLength(2);
+    expect(notes).toHaveLength(1);
     expect(notes.at(-1)).toContain('ignore these settings');
-    expect(notes[0]).toContain('keepalived');
   });
 
   it('notes what it does not support', () => {
     const { notes } = kubeaszExportOf(topology().zones(3).stacked(3).kubeVip(vip));
-    expect(notes).toHaveLength(4);
-    expect(notes.join('\n')).toMatch(/all members[^]*endpoint[^]*zones/);
+    expect(notes).toHaveLength(2);
+    expect(notes.join('\n')).toMatch(/all members[^]*does not install kube-vip/);
   });
 
   it('uses only IPv4 addresses', () => {

@@ -49,8 +49,11 @@ describe('kubekey', () => {
       type: 'local',
       local: { address: vip },
     });
-    expect(config['etcd']).toEqual({ deployment_type: 'internal' });
-    expect(text).toContain('kk create cluster -i inventory.yaml -c config.yaml');
+    expect(config['etcd']).toEqual({
+      deployment_type: 'internal',
+      image: { registry: 'registry.k8s.io', tag: '3.6.5-0' },
+    });
+    expect(text).toContain('README.md');
     expect(text).not.toMatch(/^\s*(?:password|private_key\w*|user):/m);
   });
 
@@ -67,7 +70,14 @@ describe('kubekey', () => {
         quota_backend_bytes: 8_589_934_592,
       },
     });
-    expect(notes).toEqual([]);
+    expect(notes).toEqual([expect.stringContaining('ignore these settings')]);
+  });
+
+  it('takes the image of a stacked etcd from the design’s registry', () => {
+    const { config } = kubekeyExportOf(
+      topology().cluster({ imageRegistry: 'harbor.corp.internal/k8s' }).stacked(3),
+    );
+    expect(config['etcd']).toMatchObject({ image: { registry: 'harbor.corp.internal/k8s' } });
   });
 
   it('depends on the kind of endpoint', () => {
@@ -81,15 +91,15 @@ describe('kubekey', () => {
     expect(other.endpoint).toMatchObject({ kube_vip: { env: { port: '7443' } } });
     expect(other.notes.join()).not.toContain('IPv6');
     const six = kubekeyExportOf(topology().stacked(3).kubeVip('fd00::100'));
-    expect(six.notes.join()).toContain('it stops at a kube-vip address in IPv6');
+    expect(six.notes.join()).toContain('refuses an IPv6 address');
     expect(kubekeyExportOf(topology().stacked(3)).endpoint).toEqual({
       host: 'api.example.internal',
       port: 6443,
       type: 'haproxy',
     });
-    const named = kubekeyExportOf(topology().stacked(3).cloudLoadBalancer());
+    const named = kubekeyExportOf(topology().stacked(3).workers(1).cloudLoadBalancer());
     expect(named.endpoint).toMatchObject({ type: 'local', local: { address: '' } });
-    expect(named.notes.join()).toContain('it needs an IP address');
+    expect(named.notes.join()).toContain('has no IP address');
   });
 
   it('has the port of the masters, and each family of their addresses', () => {

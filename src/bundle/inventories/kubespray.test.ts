@@ -152,10 +152,10 @@ describe('kubespray', () => {
     expect(group('etcd')).toEqual(['master-1']);
     expect(notes.map(({ data }) => data ?? {})).toEqual([
       { host: 'master-2' },
+      expect.objectContaining({ installer: 'Kubespray' }),
+      { installer: 'Kubespray', name: 'etcd' },
       { member: 'etcd-3' },
       { cluster: 'etcd' },
-      {},
-      expect.objectContaining({ installer: 'Kubespray' }),
     ]);
   });
 

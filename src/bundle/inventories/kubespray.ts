@@ -1,5 +1,5 @@
 import { usualAccess, type Access } from '../../design/site/access.ts';
-import { hostFiles, installCommand } from './host-files.ts';
+import { hostFiles } from './host-files.ts';
 import { sh } from '../../format/shell.ts';
 import { printYaml, YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
 import { canonicalIp, parseCidr, type Cidr, type IpFamily } from '../../design/model/network/ip.ts';
@@ -8,16 +8,16 @@ import type { Cluster } from '../../design/model/topology.ts';
 import { etcdSettings } from '../etcd/settings.ts';
 import type { BundleFile, ExportContext, Exporter } from '../exporter.ts';
 import { apiServerSans } from '../../design/site/cert-sans.ts';
-import { ignoredSettingNotes } from '../ignored-settings.ts';
 import { interfaceOf } from '../load-balancer/keepalived.ts';
 import { namedPluginOf } from '../../design/site/network-plugin.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { parseNoProxyEntry, proxyUrl } from '../../design/site/proxy.ts';
 import { addressInFamily, urlHost } from '../../design/site/site.ts';
 import {
-  sharedInventoryNotes,
+  inventoryHeading,
+  inventoryLimits,
+  missingHostNotes,
   inventoryHostGroups,
-  versionWarningLines,
   missingInventoryResult,
   type NodeGroups,
   type ToolNode,
@@ -40,7 +40,6 @@ export const kubesprayExporter: Exporter = {
   export: (context) => {
     const groups = inventoryHostGroups(context);
     if (groups === undefined) return missingInventoryResult(context, hostFiles.kubespray);
-    const remarks = sharedInventoryNotes(context, groups);
     const yamlFile = (
       path: string,
       entries: readonly YamlEntry[],
@@ -55,22 +54,17 @@ export const kubesprayExporter: Exporter = {
     });
     return {
       files: [
-        yamlFile('hosts.yaml', inventoryEntries(context, groups), [
-          `In a kubespray checkout, run: ${installCommand('kubespray', context.index.topology.cluster)}`,
-          ...versionWarningLines('kubespray', context),
-        ]),
+        yamlFile(
+          'hosts.yaml',
+          inventoryEntries(context, groups),
+          inventoryHeading('kubespray', context),
+        ),
         yamlFile('group_vars/all/all.yml', allHostsVariables(context)),
         yamlFile('group_vars/all/etcd.yml', etcdVariables(groups)),
         yamlFile('group_vars/k8s_cluster/k8s-cluster.yml', clusterVariables(context)),
       ],
-      notes: remarks.notes,
-      limits: [
-        ...remarks.limits,
-        ...ignoredSettingNotes('kubespray', context).map((said) => ({
-          ...said,
-          path: hostFiles.kubespray,
-        })),
-      ],
+      notes: missingHostNotes(context, hostFiles.kubespray),
+      limits: inventoryLimits('kubespray', context, groups),
     };
   },
 };

@@ -8,6 +8,8 @@ const texts = localizedTexts({
   title: 'Limits of the files for installers',
   intro:
     'The files for installers do not contain everything in this design. Unless you add these points to the installer’s own settings, its cluster differs:',
+  steps:
+    'The load balancers, the DNS record, the certificate’s names and the zone labels can need further steps. If the design names the installer, the main `README.md` has these steps.',
 });
 
 /**
@@ -20,7 +22,13 @@ export const installerLimitsExporter: Exporter = {
   export: ({ language, header }, _written, { limits }) => {
     if (limits.length === 0) return { files: [], notes: [] };
     const content = printMarkdown(
-      [hiddenComment(header), heading(1, texts.title), texts.intro, uniqueNoteList(limits)],
+      [
+        hiddenComment(header),
+        heading(1, texts.title),
+        texts.intro,
+        uniqueNoteList(limits),
+        texts.steps,
+      ],
       language,
     );
     return {

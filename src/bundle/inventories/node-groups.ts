@@ -1,4 +1,5 @@
 import { memoizeWeak } from '../../design/model/utils/memoize.ts';
+import type { InventoryId } from '../../design/model/control-plane/installer.ts';
 import { hostFiles } from './host-files.ts';
 import { uniqueNames } from '../../format/slug.ts';
 import { message, renderMessage, type Message } from '../../design/model/message.ts';
@@ -7,11 +8,13 @@ import {
   type ReleasedInstaller,
 } from '../../design/model/releases/installers.ts';
 import type { Cluster, EtcdCluster } from '../../design/model/topology.ts';
-import type { ExportContext, ExportResult, Note, Remarks } from '../exporter.ts';
+import type { ExportContext, ExportResult, Note } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import { ignoredDesignParts } from '../../design/site/ignored-settings.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { describeNode } from '../../design/site/node-description.ts';
+import { ownTasks } from '../own-tasks.ts';
+import { ignoredSettingNotes } from '../ignored-settings.ts';
 
 /** A host that an installer sets up. */
 export interface ToolNode {
@@ -121,23 +124,18 @@ const texts = {
     en: 'Host “{host}” is missing from kubespray, kubekey and kubeasz, because it has no valid IP address. Enter its first address.',
   },
   learner: {
-    en: 'Learner “{member}” is missing from kubespray, kubekey and kubeasz, because they cannot install learners. Add it when the cluster is running.',
+    en: 'Learner “{member}” is missing, because an inventory cannot describe learners. Add it when the cluster is running.',
   },
   otherCluster: {
-    en: 'etcd cluster “{cluster}” is missing from kubespray, kubekey and kubeasz. They install only one etcd cluster, and the first master’s is used.',
+    en: 'etcd cluster “{cluster}” is missing, because an inventory has only one etcd cluster: that of the first master.',
   },
   options: {
-    en: 'Flags of etcd and versions of single nodes are not included in kubespray, kubekey and kubeasz. Set them there with the tool’s own settings.',
+    en: 'Flags of etcd and versions of single nodes are not included. Set them with the installer’s own settings.',
   },
   release: {
     en: '{tool} {release} can install Kubernetes {known}, but not {version}. Use another version of {tool}, or change the Kubernetes version.',
   },
-  loadBalancers: {
-    en: 'kubespray and kubekey do not install keepalived or the load balancers in front of the masters. Set them up from hosts/ first.',
-  },
 } as const;
-
-const everyTool = Object.values(hostFiles);
 
 /**
  * Returns a note if the newest release of `tool` does not support the design's Kubernetes version.
@@ -150,36 +148,47 @@ function unsupportedVersionNote(
   return gap && message(texts.release, { tool, version: kubernetesVersion, ...gap });
 }
 
-/**
- * Returns a warning line for the header of the installer's file, if `tool` does not support the
- * Kubernetes version.
- */
-export function versionWarningLines(tool: ReleasedInstaller, { index }: ExportContext): string[] {
-  const said = unsupportedVersionNote(tool, index.topology.cluster);
-  return said === undefined ? [] : [renderMessage(said, 'en')];
+/** The first lines of an inventory: where its steps are, and whether `tool` lacks the version. */
+export function inventoryHeading(tool: InventoryId, { index }: ExportContext): string[] {
+  const { cluster } = index.topology;
+  const said = unsupportedVersionNote(tool, cluster);
+  return [
+    cluster.installer === tool
+      ? 'README.md has the steps that install this inventory.'
+      : `For the steps, choose the installer ${tool} in Quorate, export again, and read README.md.`,
+    ...(said === undefined ? [] : [renderMessage(said, 'en')]),
+  ];
 }
 
-/**
- * Returns notes on the parts of the design that the files for Kubespray, KubeKey and kubeasz leave
- * out. One call covers all three.
- */
-export function sharedInventoryNotes(context: ExportContext, groups: NodeGroups): Remarks {
-  const { index, site } = context;
-  const { cluster } = index.topology;
-  // The three tools lack the same of these parts.
-  const ignored = ignoredDesignParts('kubespray', index);
+/** Returns a note for each node that the inventory at `path` lacks, because it has no address. */
+export function missingHostNotes({ site }: ExportContext, path: string): Note[] {
   const unaddressed = site.hosts.filter(
     ({ address, controlPlane, worker, etcd }) =>
       address === undefined && (controlPlane ?? worker ?? etcd) !== undefined,
   );
-  const notes = unaddressed.flatMap(({ host }): Note[] =>
-    everyTool.map((path) => ({
-      ...message(texts.address, { host: host.name }),
-      host: host.id,
-      path,
-    })),
-  );
-  const limits: Message[] = [
+  return unaddressed.map(({ host }) => ({
+    ...message(texts.address, { host: host.name }),
+    host: host.id,
+    path,
+  }));
+}
+
+/** Returns the parts of the design that the files for `tool` leave out, after its `own` limits. */
+export function inventoryLimits(
+  tool: InventoryId,
+  context: ExportContext,
+  groups: NodeGroups,
+  own: readonly Message[] = [],
+): Note[] {
+  const { index } = context;
+  const { cluster } = index.topology;
+  const ignored = ignoredDesignParts(tool, index);
+  const limits = [
+    ...own,
+    unsupportedVersionNote(tool, cluster),
+    ...ignoredSettingNotes(tool, context),
+    // The README has a section with the tasks of the design's own installer.
+    ...(cluster.installer === tool ? [] : ownTasks(index, tool)),
     ...index.etcdMembers
       .filter(
         ({ id }) =>
@@ -193,18 +202,5 @@ export function sharedInventoryNotes(context: ExportContext, groups: NodeGroups)
       ? [message(texts.options)]
       : []),
   ];
-  const before = site.loadBalancers.length > 0 ? [message(texts.loadBalancers)] : [];
-  return {
-    notes,
-    limits: [
-      ...limits.flatMap((said) => everyTool.map((path): Note => ({ ...said, path }))),
-      ...(Object.keys(hostFiles) as (keyof typeof hostFiles)[]).flatMap((tool): Note[] => {
-        const said = unsupportedVersionNote(tool, cluster);
-        return said === undefined ? [] : [{ ...said, path: hostFiles[tool] }];
-      }),
-      ...before.flatMap((said) =>
-        [hostFiles.kubespray, hostFiles.kubekey].map((path): Note => ({ ...said, path })),
-      ),
-    ],
-  };
+  return limits.flatMap((said) => (said ? { ...said, path: hostFiles[tool] } : []));
 }

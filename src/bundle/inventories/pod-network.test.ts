@@ -28,16 +28,17 @@ it.each([
   ['kubekey', 'calico', 'type: calico', '179'],
   ['kubeasz', 'flannel', 'CLUSTER_NETWORK="flannel"', '8472'],
   ['kubeasz', 'calico', 'CLUSTER_NETWORK="calico"', '179'],
-  ['kubeasz', 'none', 'CLUSTER_NETWORK="calico"', undefined],
+  ['kubeasz', 'none', 'CLUSTER_NETWORK="calico"', '179'],
+  ['kubekey', '', 'type: calico', '179'],
 ] as const)('has files and ports of %s for “%s”', (installer, podNetwork, setting, port) => {
   const base = distributionDesign({ installer: 'k3s', front: 'pair' });
   const design = { ...base, cluster: { ...base.cluster, installer, podNetwork } };
   const { files } = buildDesignBundle(design, 'en');
   const all = files.map(({ content }) => content).join('');
   expect(all).toContain(setting);
-  expect(/ignore these.*Network plugin/i.test(all)).toBe(port === undefined);
+  expect(/ignore these.*Network plugin/i.test(all)).toBe(podNetwork === 'none');
   const ports = connectionCsv(indexTopology(design), 'en').match(/\b(?:179|4789|8472)\b/g);
-  expect([...new Set(ports)]).toEqual(port === undefined ? [] : [port]);
+  expect([...new Set(ports)]).toEqual([port]);
 });
 
 it.each([

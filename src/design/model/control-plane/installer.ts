@@ -15,6 +15,15 @@ export function isDistribution(id: InstallerId | undefined): id is DistributionI
   return distributionIds.some((each) => each === id);
 }
 
+export const inventoryIds = ['kubespray', 'kubekey', 'kubeasz'] as const;
+
+/** The installers for which the bundle contains an inventory. */
+export type InventoryId = (typeof inventoryIds)[number];
+
+export function hasInventory(id: InstallerId | undefined): id is InventoryId {
+  return inventoryIds.some((each) => each === id);
+}
+
 /** A TCP port of the masters that a load balancer in front of them must forward, too. */
 export interface FurtherPort {
   readonly port: number;
@@ -65,8 +74,6 @@ export interface Installer {
   readonly networks?: { readonly pods: string; readonly services: string };
   /** The network plugin (CNI) that ships with the installer. */
   readonly plugin?: NetworkPlugin;
-  /** The network plugin that is installed with the exported inventory if the design names none. */
-  readonly inventoryPlugin?: string;
   readonly proxy?: BuiltInProxy;
   /** Whether the API servers answer /readyz without credentials. */
   readonly answersReadyz?: boolean;
@@ -137,7 +144,6 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
   /** Source: kubernetes-sigs/kubespray, roles/{kubespray_defaults,etcd_defaults}/defaults. */
   kubespray: {
     name: 'Kubespray',
-    inventoryPlugin: 'Calico',
     usesKubeadm: true,
     networks: { pods: '10.233.64.0/18', services: '10.233.0.0/18' },
     answersReadyz: true,
@@ -151,7 +157,6 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
   /** Source: kubesphere/kubekey, builtin/core/roles/defaults/defaults/main/04-{cni,etcd}.yaml. */
   kubekey: {
     name: 'KubeKey',
-    inventoryPlugin: 'Calico',
     usesKubeadm: true,
     networks: { pods: '10.233.64.0/18', services: '10.233.0.0/18' },
     answersReadyz: true,
@@ -168,7 +173,6 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
    */
   kubeasz: {
     name: 'kubeasz',
-    inventoryPlugin: 'Calico',
     usesKubeadm: false,
     networks: { pods: '172.20.0.0/16', services: '10.68.0.0/16' },
     proxy: { name: 'kube-lb', port: 6443, isAlways: true },
@@ -305,8 +309,9 @@ export function shownKind<Kind extends string>(cluster: Cluster, kind: Kind): Ki
 
 /** The network plugin of a design that names none. */
 export function defaultCniName(cluster: Cluster): string {
-  const { plugin, inventoryPlugin = 'Flannel' } = installerOf(cluster);
-  return plugin?.name ?? inventoryPlugin;
+  return (
+    installerOf(cluster).plugin?.name ?? (hasInventory(cluster.installer) ? 'Calico' : 'Flannel')
+  );
 }
 
 /** The timers of etcd in a new design. */

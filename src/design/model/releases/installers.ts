@@ -69,6 +69,11 @@ export function isReleasedInstaller(id: InstallerId | undefined): id is Released
   return id !== undefined && Object.hasOwn(installers, id);
 }
 
+/** The tag of the installer's newest known release. */
+export function installerRelease(id: ReleasedInstaller): string {
+  return installers[id].release;
+}
+
 /**
  * For a Kubernetes version that an installer lacks: its newest `release`, and the nearest version
  * that it can install (`known`).

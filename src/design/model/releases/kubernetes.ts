@@ -145,10 +145,20 @@ export function kubeadmEtcdVersions({
   return minors.get(minor)?.kubeadm.findLast(({ from }) => from <= patch);
 }
 
-/** The tag of kubeadm's pause image. An unknown version gets that of the nearest known one. */
-export function pauseTagOf({ minor, patch }: Release): string {
+/** The facts of a kubeadm version. An unknown version gets those of the nearest known one. */
+function nearestKubeadmFacts({ minor, patch }: Release): KubeadmFacts | undefined {
   const known = Math.min(Math.max(minor, Math.min(...minors.keys())), Math.max(...minors.keys()));
-  return kubeadmEtcdVersions({ major: 1, minor: known, patch })?.pause ?? '';
+  return kubeadmEtcdVersions({ major: 1, minor: known, patch });
+}
+
+/** The tag of kubeadm's etcd image. */
+export function etcdTagOf(release: Release): string {
+  return `${nearestKubeadmFacts(release)?.etcd}-0`;
+}
+
+/** The tag of kubeadm's pause image. */
+export function pauseTagOf(release: Release): string {
+  return nearestKubeadmFacts(release)?.pause ?? '';
 }
 
 /** The newest etcd 3.x that any kubeadm installs on stacked masters, or undefined if unknown. */

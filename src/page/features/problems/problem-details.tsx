@@ -2,7 +2,12 @@ import { BookOpen, Pencil, ShieldOff, Undo2 } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
 import { parseReference } from '../../../verdict/diagnostics/reference.ts';
 import type { Target } from '../../../verdict/diagnostics/diagnostic.ts';
-import { useText, usePositionFreeIndex, useWorkspace } from '../../platform/react/workspace.tsx';
+import {
+  useDocument,
+  useText,
+  usePositionFreeIndex,
+  useWorkspace,
+} from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';
 import { Button } from '../../ui/button.tsx';
@@ -10,6 +15,8 @@ import { FixPreview } from './fix-preview.tsx';
 import styles from './problems.module.css';
 import { useRemoveWaiver } from './use-remove-waiver.ts';
 import { texts } from './texts.ts';
+import { ownSetupEdit } from '../../platform/react/own-setup.ts';
+import { useEdit } from '../../platform/react/edit.ts';
 
 export interface ProblemDetailsProps {
   readonly diagnostic: ExplainedDiagnostic;
@@ -23,6 +30,9 @@ export function ProblemDetails({ diagnostic, onWaive }: ProblemDetailsProps): Re
   const { session } = useWorkspace();
   const takeBack = useRemoveWaiver();
   const { fix, waiver, texts: said } = diagnostic;
+  const edit = useEdit();
+  const topology = useDocument((state) => state.topology);
+  const ownSetup = ownSetupEdit(topology, diagnostic, say);
   return (
     <div className={styles['details']} ref={bringIntoView}>
       {fix !== undefined && <FixPreview fix={fix} />}
@@ -47,6 +57,11 @@ export function ProblemDetails({ diagnostic, onWaive }: ProblemDetailsProps): Re
         >
           {t('about')}
         </Button>
+        {ownSetup !== undefined && (
+          <Button size="s" onClick={() => edit(ownSetup.command)}>
+            {say(ownSetup.label)}
+          </Button>
+        )}
         <Button size="s" icon={waiver === undefined ? ShieldOff : Pencil} onClick={onWaive}>
           {t(waiver === undefined ? 'waive' : 'changeWaiver')}
         </Button>

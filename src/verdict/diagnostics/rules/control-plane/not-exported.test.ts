@@ -48,6 +48,26 @@ ruleTester(rule, {
       name: 'an external etcd with k0s',
       topology: withExternalEtcd('k0s'),
       diagnostics: [{ messageId: 'etcd' }],
+      fix: 'suggestion',
+    },
+    {
+      name: 'four etcd members with Kubespray',
+      topology: topology().cluster({ installer: 'kubespray' }).stacked(4),
+      diagnostics: [{ messageId: 'gap' }],
+      fix: 'suggestion',
+    },
+    {
+      name: 'a DNS name of all masters with KubeKey',
+      topology: topology().cluster({ installer: 'kubekey' }).stacked(3).dnsName(['m1', 'm2', 'm3']),
+      diagnostics: [{ messageId: 'front' }],
+      fix: 'none',
+    },
+    {
+      name: 'an external etcd in a running cluster of k0s',
+      topology: withExternalEtcd('k0s').with(({ checks }) => {
+        checks.imported = true;
+      }),
+      diagnostics: [{ messageId: 'running', severity: 'info' }],
       fix: 'none',
     },
     {

@@ -1,0 +1,193 @@
+import { installers, type InventoryId } from '../../design/model/control-plane/installer.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
+import { installerRelease } from '../../design/model/releases/installers.ts';
+import { isRoot, usualAccess } from '../../design/site/access.ts';
+import { kubernetesRelease } from '../../design/site/kubernetes-release.ts';
+import { inventoryPluginOf } from '../../design/site/network-plugin.ts';
+import { hereDocument, sh } from '../../format/shell.ts';
+import { printYaml } from '../../format/yaml.ts';
+import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
+import { postInstallReadmeSteps } from '../distribution-configs/closing.ts';
+import {
+  makeSecretsFolder,
+  type InstallerGuide,
+  type ReadmeStep,
+} from '../distribution-configs/distribution.ts';
+import {
+  apiEndpointSans,
+  apiUrlForClients,
+  printKubeconfig,
+  type ClusterNodes,
+} from '../distribution-configs/nodes.ts';
+import type { ExportContext } from '../exporter.ts';
+import { describeLogin } from '../runbook/on-script.ts';
+import { chainCommands, onAll, onHost } from '../shell/remote.ts';
+import { hostFiles, kubeaszClusterName, kubekeyConfigFile } from './host-files.ts';
+
+/** The computer on which each installer runs. */
+const computers = localizedTexts({
+  kubespray:
+    'Run all commands in this folder, on a computer with git, kubectl and Python 3.11 to 3.13.',
+  kubekey:
+    'Run all commands in this folder, as root on a Linux computer with curl, sudo and kubectl.',
+  kubeasz:
+    'Run all commands in this folder, as root on a separate Linux host with curl and kubectl. **kubeasz installs Docker on that host, and replaces its `/root/.kube/config`.** The nodes pull their images from `tcp/5000` of that host, so keep the host, and open that port too.',
+});
+
+const texts = localizedTexts({
+  login: '`./on` runs a command on hosts as root. Check that each host prints its name.',
+  needsRoot:
+    'kubeasz itself logs in to every host as root, with the key in `/root/.ssh`, whatever ssh user the design has.',
+  getKubespray:
+    'Get Kubespray {release} and the version of Ansible that it needs. They go into `private/`, which git ignores, because Kubespray saves secrets next to its inventory.',
+  copyInventory:
+    'Copy the whole inventory. Without its folder `group_vars`, Kubespray would ignore your API endpoint, your networks and the placement of etcd.',
+  getKubekey:
+    'Get KubeKey {release}. On an Arm computer, replace `amd64` with `arm64`. Keep `private/`, which git ignores, because KubeKey saves the keys of the cluster there.',
+  getKubeasz:
+    'Get kubeasz {release} with Kubernetes {version}, and start its container. First check that the image `easzlab/kubeasz-k8s-bin` has this version as a tag, and otherwise use the nearest one. `ezdown` sets up the registry mirror `docker.1ms.run`, unless you name another with `-m`.',
+  configureKubeasz:
+    'Create the cluster’s folder. The commands copy the inventory into it, and write the Kubernetes version and the names for the API’s certificate into `config.yml`.',
+  install: 'Install the cluster.',
+  names: 'The API’s certificate will also be valid for {names}.',
+  kubeconfig:
+    'Get the kubeconfig, and list the nodes through {url}. This file gives full access to the cluster.',
+  dns: '`tools/spread-dns.sh` keeps at least two CoreDNS pods on different hosts. A later run of {installer} can undo that, so repeat that step after each run.',
+  etcd: '{installer} chooses the version of etcd and the lifetime of its certificates.',
+  snapshot:
+    'To get a snapshot of etcd, run `etcdctl snapshot save` against one member. “Operating etcd clusters for Kubernetes” in the documentation of Kubernetes has the flags.',
+  tainted:
+    'The design has no worker, and {installer} runs no ordinary pods on the masters. Add workers, or remove the taint `node-role.kubernetes.io/control-plane`.',
+});
+
+/** The step that says where the commands run, and checks the login. */
+export function inventoryLoginStep(id: InventoryId, { site }: ExportContext): ReadmeStep {
+  const { access } = site;
+  const login = [
+    ...(id === 'kubeasz' && isRoot(access) ? [] : [describeLogin(access)]),
+    ...(id === 'kubeasz' ? [texts.needsRoot] : []),
+  ];
+  const hosts = site.hosts.filter(
+    (at) => at.loadBalancer ?? at.controlPlane ?? at.etcd ?? at.worker,
+  );
+  return [joinWithSpaces(computers[id], ...login, texts.login), onAll(hosts, 'uname -n')];
+}
+
+interface Procedure {
+  readonly prepare: readonly ReadmeStep[];
+  readonly install: string;
+  /** The administrator's kubeconfig on a master, if it is not kubeadm's. */
+  readonly kubeconfig?: string;
+  /** The folder of kubectl on a master, if it is not in the `PATH`. */
+  readonly programs?: string;
+}
+
+const procedures: Readonly<
+  Record<InventoryId, (nodes: ClusterNodes, release: string) => Procedure>
+> = {
+  /** Source: kubernetes-sigs/kubespray, docs/ansible/ansible.md. */
+  kubespray: ({ site }, release) => ({
+    prepare: [
+      [
+        message(texts.getKubespray, { release }),
+        ...chainCommands([
+          makeSecretsFolder,
+          `git clone --depth 1 --branch ${release} https://github.com/kubernetes-sigs/kubespray.git private/kubespray`,
+          'python3 -m venv private/venv',
+          'private/venv/bin/pip install -r private/kubespray/requirements.txt',
+        ]),
+      ],
+      [
+        texts.copyInventory,
+        'cp -R tools/kubespray/inventory/. private/kubespray/inventory/cluster',
+      ],
+    ],
+    // `-u`, because `ansible_user: root` in the inventory would override the `-u` of users' scripts.
+    install: `(cd private/kubespray && ../venv/bin/ansible-playbook -i inventory/cluster/hosts.yaml -u ${sh(site.access.user)} -b cluster.yml)`,
+  }),
+  /** Source: kubesphere/kubekey, docs/en/installation/online.md and hack/downloadKubekey.sh. */
+  kubekey: (_, release) => ({
+    prepare: [
+      [
+        message(texts.getKubekey, { release }),
+        ...chainCommands([
+          makeSecretsFolder,
+          `curl -sSfL -o private/kubekey.tar.gz https://github.com/kubesphere/kubekey/releases/download/${release}/kubekey-${release}-linux-amd64.tar.gz`,
+          'tar -xzf private/kubekey.tar.gz -C private',
+        ]),
+      ],
+    ],
+    install: `(cd private && ./kk create cluster -i ../${hostFiles.kubekey} -c ../${kubekeyConfigFile})`,
+  }),
+  /** Source: easzlab/kubeasz, ezdown, ezctl and docs/setup/00-planning_and_overall_intro.md. */
+  kubeasz: (nodes, release) => {
+    const { cluster, site } = nodes;
+    const name = kubeaszClusterName(cluster);
+    const folder = `/etc/kubeasz/clusters/${name}`;
+    const { tag: version } = kubernetesRelease(cluster);
+    const plugin = inventoryPluginOf(cluster);
+    const { port } = site.access;
+    // These go into `config.yml`, because ezctl lets that file override the inventory.
+    const value = { K8S_VER: version.slice(1), MASTER_CERT_HOSTS: apiEndpointSans(nodes) ?? [] };
+    return {
+      prepare: [
+        [
+          message(texts.getKubeasz, { release, version }),
+          ...chainCommands([
+            makeSecretsFolder,
+            `curl -sSfL -o private/ezdown https://github.com/easzlab/kubeasz/releases/download/${release}/ezdown`,
+            `bash private/ezdown -D -k ${version}`,
+            ...(plugin === 'calico' ? [] : [`bash private/ezdown -X ${plugin}`]),
+            'bash private/ezdown -S',
+          ]),
+        ],
+        [
+          texts.configureKubeasz,
+          ...chainCommands([
+            `docker exec kubeasz ezctl new ${name}`,
+            `cp ${hostFiles.kubeasz} ${folder}/hosts`,
+            `sed -i -e '/^K8S_VER:/d' -e '/^MASTER_CERT_HOSTS:/,/^$/d' ${folder}/config.yml`,
+            hereDocument(`cat >>${folder}/config.yml`, printYaml([{ value }])),
+          ]),
+        ],
+      ],
+      // Always root, because roles/prepare reads `SSH_CLIENT`, which sudo removes.
+      install: `docker exec -it kubeasz ezctl setup ${name} all -u root${port === usualAccess.sshPort ? '' : ` -e ansible_port=${port}`}`,
+      kubeconfig: '/root/.kube/config',
+      programs: '/opt/kube/bin',
+    };
+  },
+};
+
+/** The README's steps and facts for Kubespray, KubeKey or kubeasz. */
+export function inventoryGuide(id: InventoryId, nodes: ClusterNodes): InstallerGuide {
+  const { name: installer, usesKubeadm } = installers[id];
+  const procedure = procedures[id](nodes, installerRelease(id));
+  const { prepare, install, programs, kubeconfig = '/etc/kubernetes/admin.conf' } = procedure;
+  const [master] = nodes.masters;
+  const names = apiEndpointSans(nodes)?.map((each) => inlineCode(each));
+  const hasEtcdImage = id === 'kubekey' && nodes.etcd.placement === 'stacked';
+  return {
+    steps: [
+      ...prepare,
+      [joinWithSpaces(texts.install, ...(names ? [message(texts.names, { names })] : [])), install],
+      ...postInstallReadmeSteps(id, nodes, {
+        variables: `${programs ? `PATH=$PATH:${programs} ` : ''}KUBECONFIG=${kubeconfig}`,
+        through: master,
+      }),
+      [
+        message(texts.kubeconfig, { url: inlineCode(apiUrlForClients(nodes)) }),
+        ...chainCommands([
+          `(umask 077; ${onHost(master, printKubeconfig(nodes, kubeconfig))} >private/kubeconfig)`,
+          'kubectl --kubeconfig private/kubeconfig get nodes',
+        ]),
+      ],
+    ],
+    facts: [
+      usesKubeadm && nodes.index.workers.length === 0 && message(texts.tainted, { installer }),
+      !hasEtcdImage && message(texts.etcd, { installer }),
+      texts.snapshot,
+      message(texts.dns, { installer }),
+    ].filter((each) => each !== false),
+  };
+}

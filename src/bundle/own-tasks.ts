@@ -1,0 +1,27 @@
+import type { TopologyIndex } from '../design/graph/topology-index.ts';
+import { installers } from '../design/model/control-plane/installer.ts';
+import { localizedTexts, message, type Message } from '../design/model/message.ts';
+import { installerGaps, installerGapsOf } from '../design/site/installer-gaps.ts';
+import { heading, listBlock, type BlockPart } from '../report/blocks/block.ts';
+
+const texts = localizedTexts({
+  title: 'What you must set up yourself',
+  intro:
+    'These files do not build the following, so the cluster is not as designed until you do. Quorate has not tested these steps.',
+});
+
+/** A step by hand for each part of the design that the files for installer `id` do not build. */
+export function ownTasks(
+  index: TopologyIndex,
+  id = index.topology.cluster.installer ?? 'kubeadm',
+): Message[] {
+  return installerGapsOf(index, id).map(({ gap, part: { name } }) =>
+    message(installerGaps[gap].byHand, { installer: installers[id].name, name }),
+  );
+}
+
+/** The section with `ownTasks` in every README. A waiver does not remove it. */
+export function ownTasksSection(index: TopologyIndex): BlockPart {
+  const tasks = ownTasks(index);
+  return tasks.length > 0 && [heading(2, texts.title), texts.intro, listBlock(tasks)];
+}
