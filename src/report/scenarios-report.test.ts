@@ -43,7 +43,7 @@ describe('scenariosReport', () => {
       '- vip: from lb-1 to lb-2 in 4.6–6.6 s. The check on lb-1 fails 3 times',
     );
     expect(text).toContain('### 2. zone-b fails');
-    expect(text).toContain('- vip: no host holds it.');
+    expect(text).toContain('- vip no longer answers.');
     expect(text).toContain('### 3. proxy on lb-1, zone-b are back');
     expect(text).toContain('- vip: lb-1 takes over in 5.6–7.6 s.');
     expect(text).toContain('### 4. zone-a is isolated\n\nFrom zone-a: The API is unavailable');

@@ -1,7 +1,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { answersReadyz, isDistribution } from '../../design/model/control-plane/installer.ts';
+import {
+  installers,
+  answersReadyz,
+  isDistribution,
+} from '../../design/model/control-plane/installer.ts';
 import { cloudProviders } from '../../design/model/schema/endpoints.ts';
 import {
   arbitraryInstaller,
@@ -48,12 +52,17 @@ it('has no command of kubeadm and no script for a node in the bundle of another 
         const { files, hosts, notes, isAlsoForKubeadm } = buildDesignBundle(design, 'en');
         fc.pre(!isAlsoForKubeadm);
         const balancers = indexTopology(design).loadBalancers.map(({ host }) => host);
+        // Kubespray and KubeKey run kubeadm, so their README uses its kubeconfig.
+        const withoutKubeconfig = (path: string, text: string): string =>
+          path === 'README.md' && installers[installer].usesKubeadm
+            ? text.replaceAll('/etc/kubernetes/admin.conf', '')
+            : text;
         expect({
           commands: files.flatMap(({ path, content }) =>
             isExempt(path)
               ? []
               : (kubeadmCommand
-                  .exec(textWithCalledFunctions(path, content))
+                  .exec(textWithCalledFunctions(path, withoutKubeconfig(path, content)))
                   ?.map((found) => `${path}: ${found}`) ?? []),
           ),
           nodes: hosts.filter(

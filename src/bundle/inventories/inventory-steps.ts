@@ -23,6 +23,7 @@ import type { ExportContext } from '../exporter.ts';
 import { describeLogin } from '../runbook/on-script.ts';
 import { chainCommands, onAll, onHost } from '../shell/remote.ts';
 import { hostFiles, kubeaszClusterName, kubekeyConfigFile } from './host-files.ts';
+import { ownTaskSteps } from '../own-tasks.ts';
 
 /** The computer on which each installer runs. */
 const computers = localizedTexts({
@@ -31,7 +32,7 @@ const computers = localizedTexts({
   kubekey:
     'Run all commands in this folder, as root on a Linux computer with curl, sudo and kubectl.',
   kubeasz:
-    'Run all commands in this folder, as root on a separate Linux host with curl and kubectl. **kubeasz installs Docker on that host, and replaces its `/root/.kube/config`.** The nodes pull their images from `tcp/5000` of that host, so keep the host, and open that port too.',
+    'Run all commands in this folder, as root on a separate Linux host with curl and kubectl. **kubeasz installs Docker on that host, and replaces its `/root/.kube/config`.** The nodes pull their images from `tcp/5000` of that host, so keep the host. Open that port too, which the table lacks because the host is not in the design.',
 });
 
 const texts = localizedTexts({
@@ -166,11 +167,14 @@ export function inventoryGuide(id: InventoryId, nodes: ClusterNodes): InstallerG
   const { prepare, install, programs, kubeconfig = '/etc/kubernetes/admin.conf' } = procedure;
   const [master] = nodes.masters;
   const names = apiEndpointSans(nodes)?.map((each) => inlineCode(each));
+  const tasks = ownTaskSteps(nodes.index, 'before');
   const hasEtcdImage = id === 'kubekey' && nodes.etcd.placement === 'stacked';
   return {
     steps: [
-      ...prepare,
+      // kubeasz has its settings only after `prepare`. Kubespray copies its inventory there.
+      ...(id === 'kubeasz' ? [...prepare, ...tasks] : [...tasks, ...prepare]),
       [joinWithSpaces(texts.install, ...(names ? [message(texts.names, { names })] : [])), install],
+      ...ownTaskSteps(nodes.index, 'after'),
       ...postInstallReadmeSteps(id, nodes, {
         variables: `${programs ? `PATH=$PATH:${programs} ` : ''}KUBECONFIG=${kubeconfig}`,
         through: master,

@@ -12,6 +12,7 @@ import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
 import { ownSetupEdit } from '../../platform/react/own-setup.ts';
 import { LineUser } from './line-user.ts';
+import { fullVerdictText } from '../../../verdict/statement/statement.ts';
 
 const say = (text: Message): string => renderMessage(text, 'en');
 const empty = () => topology().profile('learning').cluster({ kubernetesVersion: '1.35.4' });
@@ -100,4 +101,19 @@ it('exports no second kube-vip, which would share the lease of the first', () =>
   const { files } = buildBundle({ ...designs.secondVip, endpoints: apart }, { language: 'en' });
   const manifests = files.filter(({ path }) => path.endsWith('/kube-vip.yaml'));
   expect(manifests.map(({ content }) => content.includes(vip))).toEqual([true, true]);
+});
+
+it('numbers the user’s own task after the installation that undoes it', () => {
+  const { files } = buildBundle(designs.dns, { language: 'en' });
+  expect(files.find(({ path }) => path === 'README.md')?.content).toMatch(
+    /kk create.*\n```\n\n\d+\. \*\*Your own task.*\/etc\/hosts/,
+  );
+});
+
+it('names the gap together with lost requests, and keeps a condition of the verdict', () => {
+  const verdictOf = (builder: TopologyBuilder): string =>
+    say(fullVerdictText(judge(indexTopology(designFor('kubekey', builder)))));
+  expect(verdictOf(nodes().dnsName(['m1', 'm2', 'm3']))).toMatch(/Loses requests.*Cannot be built/);
+  const onAws = empty().cluster({ environment: 'aws' }).zones(3).stacked(3).workers(1);
+  expect(verdictOf(onAws.cloudLoadBalancer('aws'))).toMatch(/^Cannot be built.*, if each zone/);
 });

@@ -6,6 +6,7 @@ import { fileRemarksOf } from './file-notes.ts';
 
 const bundle = buildBundle(
   topology()
+    .cluster({ auditLog: true })
     .zones(2)
     .stacked(3)
     .loadBalancers(2)
@@ -31,7 +32,7 @@ it('shows the notes of a file, but not those of others', () => {
 
 it('shows the limits of a tool with each of its files', () => {
   const vars = 'tools/kubespray/inventory/group_vars/all/etcd.yml';
-  expect(remarksText(vars, 'limits')).toContain('do not install keepalived');
-  expect(remarksText('tools/kubeasz/hosts', 'limits')).not.toContain('do not install keepalived');
+  expect(remarksText(vars, 'limits')).toContain('for Kubespray ignore');
+  expect(remarksText('tools/kubeasz/hosts', 'limits')).not.toContain('for Kubespray ignore');
   expect(remarksText('README.md', 'limits')).toBe('');
 });

@@ -63,6 +63,16 @@ ruleTester(rule, {
       fix: 'none',
     },
     {
+      name: 'workers behind a load balancer without an IP address with KubeKey',
+      topology: topology()
+        .cluster({ installer: 'kubekey' })
+        .stacked(3)
+        .workers(1)
+        .cloudLoadBalancer(),
+      diagnostics: [{ messageId: 'balancer' }],
+      fix: 'none',
+    },
+    {
       name: 'an external etcd in a running cluster of k0s',
       topology: withExternalEtcd('k0s').with(({ checks }) => {
         checks.imported = true;

@@ -23,12 +23,18 @@ ruleTester(rule, {
     { name: 'all nodes are on one side', topology: withFirewall([], ['zone-a']) },
     { name: 'an unknown plugin', topology: withFirewall().cluster({ podNetwork: 'none' }) },
     {
-      name: 'the default of Kubespray',
-      topology: withFirewall().cluster({ installer: 'kubespray' }),
+      name: 'the port of Kubespray’s Calico is allowed',
+      topology: withFirewall(['udp/4789']).cluster({ installer: 'kubespray' }),
     },
     { name: 'a running cluster that names no plugin', topology: importedDesign() },
   ],
   invalid: [
+    {
+      name: 'Calico, which Kubespray installs by default',
+      topology: withFirewall().cluster({ installer: 'kubespray' }),
+      diagnostics: [{ messageId: 'blocked', data: { ports: 'udp/4789' } }],
+      fix: 'suggestion',
+    },
     {
       name: 'Flannel, which the bundle installs by default',
       topology: withFirewall(),
