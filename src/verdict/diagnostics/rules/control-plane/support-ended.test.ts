@@ -1,7 +1,11 @@
-import { expect } from 'vitest';
+import { expect, it } from 'vitest';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { newKubernetesVersion } from '../../../../design/model/releases/newest.ts';
+import { indexTopology } from '../../../../design/graph/topology-index.ts';
+import { supportEnd } from '../../../../design/model/releases/kubernetes.ts';
+import { parseRelease } from '../../../../design/model/releases/release.ts';
+import { runDiagnostics } from '../../run.ts';
 import { rule } from './support-ended.ts';
 
 const withVersion = (kubernetesVersion: string) =>
@@ -37,4 +41,18 @@ ruleTester(rule, {
       fix: 'suggestion',
     },
   ],
+});
+
+const lastDay = supportEnd(parseRelease(newKubernetesVersion)!);
+const laterPatch = newKubernetesVersion.replace(/\d+$/, '99');
+
+it.each([
+  [rule.id, '1.34.9', lastDay, true],
+  [rule.id, '1.34.9', '2099-01-01', false],
+  [rule.id, newKubernetesVersion, '2099-01-01', false],
+  [rule.id, laterPatch, '2099-01-01', false],
+  ['control-plane/api-version', '1.30.14', '2099-01-01', true],
+])('%s has a fix for %s on %s: %s', (id, version, today, fixable) => {
+  const found = runDiagnostics(indexTopology(withVersion(version).build()), { today });
+  expect(found.find((each) => each.rule === id)).toMatchObject({ fixable });
 });

@@ -1,4 +1,6 @@
 import { firstMinorWithV1beta4, supportEnd } from '../../../../design/model/releases/kubernetes.ts';
+import { usualKubernetesVersion } from '../../../../design/model/releases/installers.ts';
+import { isOlder, parseRelease } from '../../../../design/model/releases/release.ts';
 import { knownKubernetesVersion } from '../../support/etcd-versions.ts';
 import { upgradeKubernetesFix } from '../../support/newer-kubernetes.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
@@ -13,7 +15,8 @@ export const rule = ruleOnDesign({
     longAgo: 'Support for Kubernetes {version} has ended.',
   },
   why: 'Bugs and security holes found in an end-of-life version are never fixed.',
-  remedy: 'Upgrade to a supported version, one minor version at a time.',
+  remedy:
+    'Upgrade to a supported version, one minor version at a time. If Quorate offers none, enter a newer version or update Quorate.',
   field: 'kubernetesVersion',
   references: ['Kubernetes, Patch Releases: https://kubernetes.io/releases/patch-releases/'],
   needs: { release: knownKubernetesVersion },
@@ -27,5 +30,11 @@ export const rule = ruleOnDesign({
     const isOld = release.minor < firstMinorWithV1beta4 && checks.runningVersion === version;
     return isOld && { says: 'longAgo', data: { version } };
   },
-  fix: upgradeKubernetesFix,
+  // In an old copy of Quorate, `target` can be older than `release`, or without support itself.
+  fix: (index, { release, today = '' }) => {
+    const target = parseRelease(usualKubernetesVersion(index.topology.cluster));
+    if (target === undefined || !isOlder(release, target)) return false;
+    const lastDay = supportEnd(target);
+    return (lastDay === undefined || today <= lastDay) && upgradeKubernetesFix(index);
+  },
 });
