@@ -109,6 +109,25 @@ describe('values that the file omits', () => {
   });
 });
 
+describe('a pair without braces in a list', () => {
+  const pairs = 'x-list: [a: 1, a: 2]\n';
+
+  it('stays as it is if another part changes', () => {
+    expect(edited(`${hosts(a, b)}${pairs}`, removeFirst)).toBe(`${hosts(b)}${pairs}`);
+  });
+
+  it.each([
+    [[{ a: 1 }, { a: 3 }], '[a: 1, a: 3]'],
+    [[{ a: 2 }], '[a: 2]'],
+    [[{ a: 1 }, { a: 2 }, { a: 3 }], '[a: 1, a: 2, {a: 3}]'],
+    [[{ a: 1, b: true }, { a: 2 }], '[{a: 1, b: true}, a: 2]'],
+  ])('can become %j', (list, text) => {
+    expect(edited(pairs, (design) => Object.assign(design, { 'x-list': list }))).toBe(
+      `x-list: ${text}\n`,
+    );
+  });
+});
+
 describe('an edit is refused', () => {
   const source = 'network:\n  dnsServers: [10.0.0.1, # first\n    10.0.0.2]\n';
 
