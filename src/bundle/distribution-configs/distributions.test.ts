@@ -131,9 +131,9 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
 );
 
 it('does not claim to have the settings of an installer without its files', () => {
-  expect(bundleOf({ installer: 'k0s', hasEtcdHosts: true })('README.md')).not.toContain(
-    'have its settings',
-  );
+  const claim = 'has its input files';
+  expect(bundleOf({ installer: 'k0s' })('README.md')).toContain(claim);
+  expect(bundleOf({ installer: 'k0s', hasEtcdHosts: true })('README.md')).not.toContain(claim);
 });
 
 describe.each([

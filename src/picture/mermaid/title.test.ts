@@ -1,8 +1,13 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { topology } from '../../testing/topology-builder.ts';
+import { templateById } from '../../design/model/templates/registry.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { runCommands } from '../../testing/run-commands.ts';
+import { lossAcceptanceOf } from '../../verdict/advice/accept-loss.ts';
+import { captionOf } from '../files/drawn/caption.ts';
 import { drawViewWithPanelOptions } from './short-view.ts';
-import { withoutVerdict } from './title.ts';
+import { verdictInTitle, withoutVerdict } from './title.ts';
 
 it('keeps the heading of an edited text, but not its verdict', () => {
   const { text } = drawViewWithPanelOptions(
@@ -17,4 +22,17 @@ it('keeps the heading of an edited text, but not its verdict', () => {
   expect(text.match(/Survives/g)).toHaveLength(2);
   expect(withoutVerdict(text)).not.toContain('Survives');
   expect(withoutVerdict(text)).toContain('quorate-title["prod"]');
+});
+
+it('does not draw an accepted loss green', () => {
+  const drawnVerdict = (design: Topology) => {
+    const index = indexTopology(design);
+    const caption = captionOf(index, { language: 'en' });
+    const options = { language: 'en', components: false, caption } as const;
+    return verdictInTitle(drawViewWithPanelOptions(index, 'cluster', options).text);
+  };
+  const fatal = templateById('bad-two-zones-2-1')!.build();
+  const accepted = runCommands(fatal, ...lossAcceptanceOf(indexTopology(fatal))!.commands);
+  expect(drawnVerdict(accepted)).toBe('other');
+  expect(drawnVerdict(templateById('stacked-3-zones')!.build())).toBe('green');
 });
