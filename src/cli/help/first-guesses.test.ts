@@ -4,7 +4,7 @@ import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 workInEmptyFolder();
 beforeAll(() => runCli('new --template stacked-3-zones -o d.json'));
 
-it.each(['init', 'validate', 'mermaid', 'templates'])(
+it.each(['init', 'validate', 'mermaid', 'templates', 'fix'])(
   'answers %s with a line that works',
   async (word) => {
     const { status, err } = await runCli(word);
@@ -24,4 +24,26 @@ it.each([
   const guessed = await runCli(`${line} ${guess}`.trim());
   const hinted = await runCli(`${line} ${hint.exec(guessed.err)?.[1]}`);
   expect([guessed.status, hinted.status]).toEqual([status, 0]);
+});
+
+it('answers repair with a line that repairs', async () => {
+  await runCli('new --template bad-two-zones-2-1 -o bad.json');
+  const { status, err } = await runCli('repair bad.json');
+  const [, hint = 'no hint'] = /Try: quorate (.*)/.exec(err) ?? [];
+  expect([status, (await runCli('check bad.json')).status]).toEqual([2, 1]);
+  await runCli(hint.replace('FILE', 'bad.json'));
+  expect((await runCli('check bad.json')).status).toBe(0);
+});
+
+it.each([
+  ['new --template stacked', 'ha.json'],
+  ['export d.json', 'out.zip'],
+])('leads from %s %s to -o', async (line, file) => {
+  const guessed = await runCli(`${line} ${file}`);
+  expect(guessed.err).toContain(`-o ${file}`);
+  expect([guessed.status, (await runCli(`${line} -o ${file}`)).status]).toEqual([2, 0]);
+});
+
+it('does not propose an existing file as the output', async () => {
+  expect((await runCli('export stacked d.json')).err).toContain('Leave out d.json');
 });

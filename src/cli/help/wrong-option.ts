@@ -1,6 +1,6 @@
 import type { parseArgs } from 'node:util';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { CliError } from '../cli-error.ts';
+import { UsageError } from '../cli-error.ts';
 import type { CliCommand } from '../command.ts';
 
 const texts = localizedTexts({
@@ -9,7 +9,7 @@ const texts = localizedTexts({
 });
 
 /**
- * Throws CliError for the first invalid option. Node's own errors are untranslated and suggest no
+ * Throws UsageError for the first invalid option. Node's own errors are untranslated and suggest no
  * correction.
  * @param unknown builds the message for an unknown option from its name and its spelling as typed
  */
@@ -22,10 +22,10 @@ export function refuseWrongOptions(
     if (token.kind !== 'option') continue;
     const { name, rawName: option, value, inlineValue } = token;
     const type = Object.hasOwn(options, name) ? options[name]?.type : undefined;
-    if (type === undefined) throw new CliError(unknown(name, option));
+    if (type === undefined) throw new UsageError(unknown(name, option));
     if (type === 'boolean' && value !== undefined)
-      throw new CliError(message(texts.value, { option }));
+      throw new UsageError(message(texts.value, { option }));
     if (type === 'string' && (value === undefined || (!inlineValue && /^-./.test(value))))
-      throw new CliError(message(texts.noValue, { option }));
+      throw new UsageError(message(texts.noValue, { option }));
   }
 }
