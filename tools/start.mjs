@@ -50,4 +50,11 @@ const server = await preview({
   preview: { open: hasScreen() },
 });
 const [address = ''] = server.resolvedUrls?.local ?? [];
+const usual = `http://localhost:${server.config.preview.port}/`;
+if (address !== usual) {
+  console.log(
+    `Each port has its own saved designs. Designs that you saved at ${usual} appear only there.\n` +
+      'If Quorate already runs there, open that address. Otherwise stop the program on that port, and run npm start again.',
+  );
+}
 console.log(`Quorate is ready: ${address}\nPress Ctrl+C to stop.`);
