@@ -7,6 +7,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs';
+import type { RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -24,6 +25,8 @@ interface Site {
   readonly address: string;
   /** Serves another folder from now on. */
   deploy(folder: string): void;
+  /** Lets `listener` answer all requests from now on. */
+  answerWith(listener: RequestListener): void;
   close(): void;
 }
 
@@ -35,6 +38,7 @@ async function openSite(prefix: string): Promise<Site> {
     deploy: (next) => {
       folder = next;
     },
+    answerWith: (listener) => void server.removeAllListeners('request').on('request', listener),
     close: () => {
       server.closeAllConnections();
       server.close();
@@ -138,6 +142,29 @@ test.describe('below a path', () => {
     await page.goto('./?from=a-link');
     await expect(canvas.shapes('control-plane')).toHaveCount(3);
   });
+});
+
+test('an expired login appears, and neither it nor a silent server stops a link', async ({
+  designer,
+  server,
+}) => {
+  const { page, canvas } = designer;
+  await kept(page);
+  server.answerWith(({ url }, response) => {
+    if (url !== '/login') response.writeHead(302, { location: '/login' }).end();
+    else response.writeHead(200, { 'content-type': 'text/html' }).end('<title>Sign in</title>');
+  });
+  await page.reload();
+  expect(await page.title()).toBe('Sign in');
+  await page.goto('about:blank');
+  await designer.startFrom('single-master');
+
+  server.answerWith(() => undefined);
+  await page.goto('about:blank');
+  await designer.startFrom('stacked-3-zones');
+  await designer.saved();
+  await designer.reload();
+  await expect(canvas.shapes('control-plane')).toHaveCount(3);
 });
 
 test('a new version is offered and loaded without losing the design', async ({

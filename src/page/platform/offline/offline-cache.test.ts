@@ -39,6 +39,8 @@ let updating: boolean;
 let elsewhere: ReadonlySet<string>;
 /** The content of the browser's own cache for a path, if it differs from the server. */
 let inBrowser: Files;
+/** If set, the server answers every request with this status. */
+let onlyStatus: number | undefined;
 
 beforeEach(() => {
   caches = new Caches();
@@ -48,6 +50,7 @@ beforeEach(() => {
   updating = false;
   elsewhere = new Set();
   inBrowser = {};
+  onlyStatus = undefined;
 });
 
 /** A server with the files of `served`, and a browser that compares their hashes. */
@@ -55,6 +58,7 @@ const fetchFromServer: typeof fetch = async (input, init) => {
   const url = typeof input === 'object' && 'url' in input ? input.url : String(input);
   const path = url.slice(SCOPE.length) || 'index.html';
   asked.push(path);
+  if (onlyStatus !== undefined) return new Response('from the server', { status: onlyStatus });
   const damaged = init?.cache === 'force-cache' ? inBrowser[path] : undefined;
   const text = damaged ?? served[path];
   if (text === undefined) return new Response('', { status: 404 });
@@ -203,6 +207,22 @@ describe('a cached build', () => {
     const answer = await cache.answer(request);
     expect(answer?.redirected).toBe(false);
     expect(await answer?.text()).toBe('page 1');
+  });
+});
+
+describe('a visit', () => {
+  it.each([
+    ['', 401, 'from the server'],
+    ['index.html?from=mail', 403, 'from the server'],
+    ['', 200, 'page 1'],
+    ['', 502, 'page 1'],
+    ['#quorate1:x', 401, 'page 1'],
+    ['embed.html?src=a.json', 401, 'embedded'],
+  ])('to "%s" with the status %i shows: %s', async (path, status, shown) => {
+    const cache = deployBuild('1', { ...first, 'embed.html': 'embedded' });
+    await cache.install();
+    onlyStatus = status;
+    expect(await requestThroughCache(cache, path, { mode: 'navigate' })).toBe(shown);
   });
 });
 

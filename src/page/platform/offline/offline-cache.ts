@@ -32,6 +32,9 @@ export interface OfflineCache {
 /** Parallel downloads during installation. Few, so that the page itself loads first. */
 const PARALLEL_DOWNLOADS = 4;
 
+/** Milliseconds that a visit waits for the server before the cached page opens. */
+const SERVER_TIMEOUT = 1000;
+
 /** Caches one build. Each build has its own cache, and each file is stored under its hash. */
 export function createOfflineCache(
   { version, files, onUse }: OfflineManifest,
@@ -93,6 +96,19 @@ export function createOfflineCache(
     return fetch(request);
   };
 
+  /**
+   * The server's answer to a visit if it is a redirect, 401 or 403. The cached page would hide an
+   * expired login, and without a login no newer build can be downloaded.
+   */
+  const loginResponse = async (request: Request): Promise<Response | undefined> => {
+    const response = await Promise.race([
+      fetch(request).catch(() => undefined),
+      new Promise<undefined>((resolve) => setTimeout(resolve, SERVER_TIMEOUT)),
+    ]);
+    const isRefused = response?.status === 401 || response?.status === 403;
+    return isRefused || response?.type === 'opaqueredirect' ? response : undefined;
+  };
+
   const pageAt = (path: string): string | undefined =>
     [path === '' ? 'index.html' : path, `${path}.html`].find((page) => hashes.has(page));
 
@@ -129,11 +145,14 @@ export function createOfflineCache(
     },
 
     answer(request) {
-      const { pathname, href } = new URL(request.url);
+      const { pathname, href, hash } = new URL(request.url);
       if (request.method !== 'GET' || !href.startsWith(scope)) return undefined;
       const path = pathname.slice(new URL(scope).pathname.length);
       if (request.mode === 'navigate') {
         const page = pageAt(path);
+        // Share links and embeds skip the server: a login form loses `hash`, and may refuse a frame.
+        if (page === 'index.html' && hash === '')
+          return loginResponse(request).then((login) => login ?? serveCached(page, request));
         if (page !== undefined) return serveCached(page, request);
         // When offline, redirect an unknown path to the app's root. Serving the page here would
         // break its relative URLs.
