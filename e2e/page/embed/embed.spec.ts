@@ -54,6 +54,8 @@ test('an embedded design has its verdict, works by keyboard and links to the app
   await page.goto(`${baseURL}wiki.html`);
   const embed = new EmbedPage(page.frameLocator('iframe'));
   await expect(embed.verdict).toContainText(sentence());
+  await expect(embed.verdict.getByRole('heading')).toHaveText('Three masters in three zones');
+  await expect(embed.picture).toHaveAccessibleName(/Three masters in three zones/);
   await expect(embed.verdict.getByRole('listitem')).not.toHaveCount(0);
   const { failureDomains, hosts, components, endpoints } = topology;
   const drawn = failureDomains.length + hosts.length + components.length + endpoints.length;

@@ -5,6 +5,7 @@ import { shareLink } from '../../design/share/share-link.ts';
 import { severitiesByElement } from '../features/canvas/scene/severities.ts';
 import { createAssessmentClient } from '../platform/assessment-client.ts';
 import { folderAddress } from '../platform/page-address.ts';
+import { shownTitle } from '../platform/shown-title.ts';
 import type { Assessment } from '../store/assessment.ts';
 import { SeverityIcon } from '../ui/severity-icon.tsx';
 import styles from './embed.module.css';
@@ -45,20 +46,20 @@ function Design({ topology, theme, speech }: DesignProps): ReactNode {
     const link = shareLink(topology, folderAddress());
     return link.ok ? link.url : null;
   }, [topology]);
-  const { metadata, failureDomains, hosts, endpoints } = topology;
-  const { name } = metadata;
+  const { failureDomains, hosts, endpoints } = topology;
+  const title = shownTitle(topology, speech.language, () => index);
   useEffect(() => {
-    document.title = `${name} – Quorate`;
-  }, [name]);
+    document.title = `${title} – Quorate`;
+  }, [title]);
   return (
     <div className={styles['embed']}>
-      <VerdictLine {...{ index, assessment, error, openAt, speech }} />
+      <VerdictLine {...{ title, assessment, error, openAt, speech }} />
       {failureDomains.length + hosts.length + endpoints.length === 0 ? (
         <main className={styles['problem']}>
           <p>{speech.pick(texts.empty)}</p>
         </main>
       ) : (
-        <EmbeddedPicture index={index} theme={theme} severities={severities} speech={speech} />
+        <EmbeddedPicture {...{ index, title, theme, severities, speech }} />
       )}
     </div>
   );

@@ -1,11 +1,11 @@
 import '../ui/theme.css';
 import { createRoot } from 'react-dom/client';
-import { addTranslations, languageTags } from '../../design/model/message.ts';
+import { addTranslations, languageTags, message } from '../../design/model/message.ts';
 import { loadTranslations } from '../../locales/load-translations.ts';
 import { enforceTrustedTypes } from '../platform/trusted-types.ts';
 import { Embed } from './embed.tsx';
 import { loadDesign, type Loaded } from './load-design.ts';
-import { createTranslator } from './texts.ts';
+import { createTranslator, texts } from './texts.ts';
 import { readEmbedOptions } from './embed-options.ts';
 
 enforceTrustedTypes();
@@ -21,7 +21,14 @@ if (wishes.language === 'zh') {
 const dark = matchMedia('(prefers-color-scheme: dark)');
 document.documentElement.lang = languageTags[wishes.language];
 
-const shown = createRoot(root);
+const shown = createRoot(root, {
+  onUncaughtError(error) {
+    reportError(error);
+    if (loaded?.ok !== true) return;
+    loaded = { ok: false, message: message(texts.crashed, { error: String(error) }) };
+    renderEmbed();
+  },
+});
 let newest = 0;
 let loaded: Loaded | undefined;
 const renderEmbed = (): void => {

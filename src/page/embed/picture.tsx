@@ -34,6 +34,7 @@ const panStep = 60;
 
 export interface PictureProps {
   readonly index: TopologyIndex;
+  readonly title: string;
   readonly theme: 'light' | 'dark';
   readonly severities: Severities;
   readonly speech: Translator;
@@ -43,7 +44,13 @@ export interface PictureProps {
  * A read-only picture of the design. Pan by dragging or arrow keys, zoom by keys, buttons, pinch or
  * wheel.
  */
-export function EmbeddedPicture({ index, theme, severities, speech }: PictureProps): ReactNode {
+export function EmbeddedPicture({
+  index,
+  title,
+  theme,
+  severities,
+  speech,
+}: PictureProps): ReactNode {
   const { pick, language } = speech;
   const frame = useRef<HTMLElement>(null);
   const upright = useMedia('(width < 600px) and (orientation: portrait)');
@@ -88,7 +95,7 @@ export function EmbeddedPicture({ index, theme, severities, speech }: PicturePro
       <section
         ref={frame}
         className={cx(styles['frame'], dragging && styles['dragging'])}
-        aria-label={pick(texts.design, { name: index.topology.metadata.name })}
+        aria-label={pick(texts.design, { name: title })}
         aria-describedby="keys"
         tabIndex={0}
         style={{ background: pictureColours[theme].ground }}
