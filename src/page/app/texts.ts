@@ -73,6 +73,10 @@ export const texts = {
   crash: {
     title: 'This part of the page crashed',
     text: 'Your design is safe in this browser. Try again. If it crashes again, save to a file and report the details.',
+    pageTitle: 'Quorate crashed',
+    pageText:
+      'Save your design to a file, then try again. If a browser extension translates or changes this page, turn it off.',
+    save: 'Save to file',
     notLoaded: 'This part of the page did not load',
     tryOrReload:
       'You may be offline, or Quorate was updated. Try again or reload the page. Your design is saved in this browser.',

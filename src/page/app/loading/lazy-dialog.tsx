@@ -20,10 +20,7 @@ export function lazyDialog<Props extends object>(
       <PartBoundary
         onMissing={(error) => {
           set({ dialog: null });
-          notify(
-            'warning',
-            message(error instanceof NotLoaded ? loadErrorTexts.notLoaded : loadErrorTexts.broke),
-          );
+          if (error instanceof NotLoaded) notify('warning', message(loadErrorTexts.notLoaded));
         }}
       >
         <Dialog {...props} />

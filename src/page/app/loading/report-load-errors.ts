@@ -1,15 +1,18 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
-import { NotLoaded } from '../../ui/lazy-part.tsx';
+import { NotLoaded, partCrashEvent } from '../../ui/lazy-part.tsx';
 
 export const loadErrorTexts = localizedTexts({
   notLoaded:
     'This part of Quorate did not load. You may be offline, or Quorate was updated. Try again or reload the page. Your design is safe.',
-  broke: 'This dialog crashed and was closed. Your design is safe.',
+  hidden: 'A part of the page crashed. Save to a file (Ctrl/Cmd+S), then reload the page.',
 });
 
-/** Reports code that could not be loaded, if no error boundary has reported it. */
+/** Reports code that crashed or could not be loaded, if no error boundary has reported it. */
 export function reportLoadErrors({ session }: Workspace): void {
+  addEventListener(partCrashEvent, () =>
+    session.getState().notify('error', message(loadErrorTexts.hidden)),
+  );
   const notLoaded = new WeakSet<Error>();
   addEventListener('vite:preloadError', ({ payload }) => notLoaded.add(payload));
   addEventListener('unhandledrejection', (event) => {

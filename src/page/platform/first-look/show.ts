@@ -71,7 +71,10 @@ const program = document.currentScript?.dataset['program'];
 if (program !== undefined) {
   const start = (): void => {
     // Remove the placeholder if the app fails to load, so that the page does not look usable.
-    import(/* @vite-ignore */ program).catch(() => look?.remove());
+    import(/* @vite-ignore */ program).catch(() => {
+      look?.remove();
+      document.documentElement.dataset['startFailed'] = '';
+    });
   };
   // Start the app after the placeholder is painted. A background tab does not paint, so start at
   // once there.
