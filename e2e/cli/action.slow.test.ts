@@ -8,6 +8,7 @@ import { describeWith, programPath } from '../configs/tools.ts';
 import { commandLine } from './command-line.ts';
 import { unreachableRegistry } from './registry.ts';
 import { commitAll, git, shallowCheckout } from './repository.ts';
+import { shiftedClockVariables } from '../support/clock.ts';
 
 interface Step {
   readonly id?: string;
@@ -76,6 +77,7 @@ function runStep({ id, env, run }: Step, inputs: Record<string, string> = {}) {
       env: {
         ...Object.fromEntries([...outer, ...values]),
         ...files,
+        ...shiftedClockVariables,
         GITHUB_ACTION_PATH: actionPath,
         GITHUB_SERVER_URL: pathToFileURL(inFolder('server')).href,
         RUNNER_TEMP: folder,

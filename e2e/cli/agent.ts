@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
+import { shiftedClockVariables } from '../support/clock.ts';
 
 const program = path.resolve(import.meta.dirname, '../../dist-cli/quorate.js');
 
@@ -11,7 +12,12 @@ const patience = { timeout: 540_000 };
 export async function connectAgent(cwd: string, args: readonly string[] = []) {
   const client = new Client({ name: 'test', version: '1' });
   await client.connect(
-    new StdioClientTransport({ command: process.execPath, args: [program, 'mcp', ...args], cwd }),
+    new StdioClientTransport({
+      command: process.execPath,
+      args: [program, 'mcp', ...args],
+      cwd,
+      env: shiftedClockVariables,
+    }),
     patience,
   );
   const call = async (name: string, input: Record<string, unknown>) => {

@@ -9,6 +9,7 @@ import type { Topology } from '../../src/design/model/topology.ts';
 import { writeDocument } from '../../src/design/persistence/write-document.ts';
 import { simulatedHosts } from '../../src/testing/simulated-hosts.ts';
 import { commandLine } from './command-line.ts';
+import { shiftedClockVariables } from '../support/clock.ts';
 
 // A reader's walk through the manual: the blocks of its pages, in a shell, in one folder. The
 // Chinese pages have the same blocks.
@@ -30,7 +31,11 @@ const save = (file: string, blocks: readonly string[]): void =>
 
 /** Runs blocks with the built program. Each command must succeed. Returns all their output. */
 function typed(blocks: readonly string[]): string {
-  const env = { ...process.env, PATH: `${folder}/bin${path.delimiter}${process.env['PATH']}` };
+  const env = {
+    ...process.env,
+    ...shiftedClockVariables,
+    PATH: `${folder}/bin${path.delimiter}${process.env['PATH']}`,
+  };
   const script = `exec 2>&1\n${blocks.join('')}`;
   const { status, stdout } = spawnSync('sh', ['-exc', script], {
     cwd: folder,

@@ -1,4 +1,5 @@
 import { expect, test as base, type BrowserContext } from '@playwright/test';
+import { shiftClock } from './clock.ts';
 import { DesignerPage } from './pages/designer-page.ts';
 
 /** URL schemes that need no server. */
@@ -75,6 +76,7 @@ export const test = base.extend<Fixtures>({
   preloads: [false, { option: true }],
   clean: [
     async ({ context, baseURL, hasTouch, provoked, fileAccess, preloads }, provide) => {
+      await shiftClock(context);
       if (!preloads) await context.addInitScript(neverIdle);
       if (!hasTouch) await context.addInitScript(withoutTouchClasses);
       if (!fileAccess) await context.addInitScript(withoutFileAccess);

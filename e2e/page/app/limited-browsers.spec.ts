@@ -6,6 +6,7 @@ import { expect, test } from '../../support/fixtures.ts';
 import { namedBy, partOfLabel, wholeLabel } from '../../support/labels.ts';
 import { DesignerPage } from '../../support/pages/designer-page.ts';
 import { serveBuildBelow } from '../../support/static-server.ts';
+import { shiftClock } from '../../support/clock.ts';
 
 // Browsers and settings that lack something: one clear message each, and the rest goes on.
 
@@ -198,6 +199,7 @@ test.describe('without a network for a while', () => {
 test('over plain HTTP, it can edit, copy, store and save', async ({ browser }) => {
   const server = await serveBuildBelow('/');
   const context = await browser.newContext();
+  await shiftClock(context);
   const page = await context.newPage();
   const errors: string[] = [];
   page.on('pageerror', ({ message }) => errors.push(message));

@@ -5,6 +5,7 @@ import { encodedDesignInLink } from '../../../src/design/share/design-in-link.ts
 import { expect, test, withoutFileAccess } from '../../support/fixtures.ts';
 import { label, namedBy, partOfLabel } from '../../support/labels.ts';
 import { DesignerPage } from '../../support/pages/designer-page.ts';
+import { shiftClock } from '../../support/clock.ts';
 
 function clipboard(page: Page): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText());
@@ -33,6 +34,7 @@ test('a link opens the same design in another browser, without any server', asyn
   expect(link.startsWith(`${baseURL}#quorate1:`)).toBe(true);
 
   const context = await browser.newContext();
+  await shiftClock(context);
   await context.addInitScript(withoutFileAccess);
   const asked: string[] = [];
   context.on('request', (request) => asked.push(request.url()));

@@ -6,6 +6,7 @@ import { bytesOf, DesignerPage } from '../../support/pages/designer-page.ts';
 import { ChangesDriver } from '../../support/pages/changes.ts';
 import { LibraryDriver } from '../../support/pages/library.ts';
 import { readZip } from '../../support/zip.ts';
+import { shiftClock } from '../../support/clock.ts';
 
 const starter = 'stacked-3-zones';
 
@@ -169,6 +170,7 @@ test('all designs are exported to another browser, and overwrite nothing', async
   await expect(library.note).toContainText('none.zip');
 
   const other = await browser.newContext();
+  await shiftClock(other);
   const there = await other.newPage();
   await there.goto(page.url());
   const otherLibrary = new LibraryDriver(there);

@@ -10,6 +10,7 @@ import { label, namedBy } from '../../support/labels.ts';
 import { bytesOf, DesignerPage } from '../../support/pages/designer-page.ts';
 import { LibraryDriver } from '../../support/pages/library.ts';
 import { file, WorkingCopy } from '../../support/working-copy.ts';
+import { shiftClock } from '../../support/clock.ts';
 
 const test = base.extend<{ copy: WorkingCopy }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright needs the pattern
@@ -82,6 +83,7 @@ test('the main job, while an agent, an editor, git and a second browser change t
   await expect(changes.root).toBeHidden();
 
   const elsewhere = await browser.newContext();
+  await shiftClock(elsewhere);
   const second = await open(copy, await elsewhere.newPage());
   await rename(second, 'zone-c', 'ber');
   await expect(canvas.shape('zone', 'ber')).toBeVisible();
