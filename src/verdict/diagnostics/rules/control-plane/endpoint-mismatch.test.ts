@@ -6,8 +6,16 @@ import { rule } from './endpoint-mismatch.ts';
 const withEndpoint = (endpoint: string) =>
   topology().cluster({ endpoint }).stacked(3).loadBalancers(2).vip('10.0.0.100');
 
+const withVipNamed = (name: string, endpoint = '') =>
+  withEndpoint(endpoint).with(({ endpoints }) => void (endpoints[0]!.name = name));
+
 ruleTester(rule, {
   valid: [
+    {
+      name: 'the VIP of an ingress as the stated address',
+      topology: withVipNamed('ingress-vip', '10.0.0.100'),
+    },
+    { name: 'a VIP named after both', topology: withVipNamed('api-and-ingress') },
     { name: 'a DNS name', topology: withEndpoint('api.example.internal') },
     { name: 'the VIP', topology: withEndpoint('10.0.0.100') },
     { name: 'the address of a load balancer', topology: withEndpoint('10.0.0.14') },
@@ -30,6 +38,12 @@ ruleTester(rule, {
     },
   ],
   invalid: [
+    {
+      name: 'only the VIP of an ingress',
+      topology: withVipNamed('ingress-vip'),
+      diagnostics: [{ messageId: 'ingress', severity: 'warning' }],
+      fix: 'none',
+    },
     {
       name: 'an address that nothing in the design has',
       topology: withEndpoint('10.0.0.101'),
