@@ -205,6 +205,17 @@ describe('AWS', () => {
     expect(clients({})).toContain('default = ["10.0.0.0/24"]');
     expect(clients({ scheme: 'internet-facing' }).join()).not.toContain('default');
   });
+
+  it('asks for the networks if a master is in no host subnet, and lists them', () => {
+    const design = structuredClone(cloudDesign('aws'));
+    design.hosts[1]!.addresses = ['10.0.16.10'];
+    expect(blockBody(mainTf(design, 'aws'), 'variable "client_cidrs"').join()).not.toContain(
+      'default',
+    );
+    expect(fileOf(design, 'cloud/aws/README.md')).toContain(
+      'Stated: 10.0.0.0/24. Missing, with an assumed size: 10.0.16.0/24.',
+    );
+  });
 });
 
 describe('Google Cloud', () => {

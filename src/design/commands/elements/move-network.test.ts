@@ -91,7 +91,7 @@ it.each([1, 3])('moves a range with the networks of %i zones, and states no subn
 
 it.each([
   [1, '10.0.0.0/22', ['10.77.0.0/22']],
-  [3, '10.0.0.0/24', ['10.77.0.0/22', '10.0.1.0/24', '10.0.2.0/24']],
+  [3, '10.0.0.0/24', ['10.77.0.0/22', '10.0.1.0/24?', '10.0.2.0/24?']],
 ])(
   'takes the neighbours along to a typed /22, unless routed: %i zones',
   (zones, from, networks) => {

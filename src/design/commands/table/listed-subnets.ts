@@ -23,7 +23,7 @@ export const subnetsInRows = (rows: readonly ListRow[]): string[] =>
 
 /**
  * Adds the `listed` subnets to the design. Changes nothing if a host would be outside all subnets,
- * because the rules assume that `hostSubnets` is complete.
+ * because firewall rules admit only `hostSubnets`.
  */
 export function withListedSubnets(design: Topology, listed: readonly string[]): Topology {
   const { hosts, network } = design;

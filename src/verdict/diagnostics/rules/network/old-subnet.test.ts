@@ -5,8 +5,18 @@ import { rule } from './old-subnet.ts';
 
 const cluster = () => topology().stacked(3).kubeVip('10.0.0.100');
 
+const withWorkerOutside = () =>
+  cluster()
+    .oneSegment()
+    .workers(1)
+    .with(({ hosts }) => void (hosts.at(-1)!.addresses = ['10.0.7.5']));
+
 ruleTester(rule, {
   valid: [
+    {
+      name: 'a missing network without firewall rules',
+      topology: withWorkerOutside().with(({ network }) => void (network.hostFirewall = false)),
+    },
     { name: 'no stated subnet', topology: cluster() },
     {
       name: 'a further subnet for workers that are not drawn',
@@ -20,6 +30,12 @@ ruleTester(rule, {
     },
   ],
   invalid: [
+    {
+      name: 'a worker in no stated subnet',
+      topology: withWorkerOutside(),
+      diagnostics: [{ messageId: 'partial', data: { networks: '10.0.7.0/24' } }],
+      fix: 'none',
+    },
     {
       name: 'hosts that were renumbered one by one',
       topology: cluster().oneSegment('10.9.0.0/24'),

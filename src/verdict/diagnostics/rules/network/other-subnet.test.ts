@@ -18,8 +18,41 @@ const subnetPerZone = (change: (design: Topology) => void = () => undefined) =>
 
 const moveFirstHost = ({ hosts }: Topology): void => void (hosts[0]!.failureDomain = 'zone-b');
 
+/** Masters with these addresses in the zones a, b, c, a and b. */
+const mastersAt = (addresses: string, cidr?: string) =>
+  topology()
+    .zones(3)
+    .stacked(addresses.split(' ').length)
+    .with(({ hosts, network }) => {
+      for (const [at, address] of addresses.split(' ').entries()) hosts[at]!.addresses = [address];
+      if (cidr) network.hostSubnets = [{ cidr, stretched: false }];
+    });
+
+const oneForeign = '10.1.0.5 10.2.0.5 10.3.0.5 10.1.0.6 10.1.0.7';
+
 ruleTester(rule, {
   valid: [
+    { name: 'two sites in one network', topology: mastersAt('10.1.0.5 10.1.0.6 10.3.0.5') },
+    {
+      name: 'networks within one /20',
+      topology: mastersAt('10.0.1.5 10.0.2.5 10.0.3.5 10.0.1.6 10.0.1.7'),
+    },
+    {
+      name: 'a cloud whose subnets span zones',
+      topology: mastersAt(oneForeign).cluster({ environment: 'gcp' }),
+    },
+    {
+      name: 'sites on one segment',
+      topology: mastersAt(oneForeign).with(({ failureDomains }) => {
+        for (const each of failureDomains) each.segment = 'metro';
+      }),
+    },
+    {
+      name: 'the network of a whole VPC',
+      topology: mastersAt('10.0.0.5 10.0.16.5 10.0.32.5', '10.0.0.0/16').cluster({
+        environment: 'aws',
+      }),
+    },
     { name: 'each host in the subnet of its zone', topology: subnetPerZone() },
     {
       name: 'AWS with a subnet for each zone',
@@ -46,6 +79,20 @@ ruleTester(rule, {
     },
   ],
   invalid: [
+    {
+      name: 'one host in the assumed network of another site',
+      topology: mastersAt(oneForeign),
+      diagnostics: [{ messageId: 'other', targets: ['host-m5'] }],
+      fix: 'none',
+    },
+    {
+      name: 'a stated subnet in two zones of AWS',
+      topology: mastersAt('10.0.0.5 10.0.6.5 10.0.32.5', '10.0.0.0/20').cluster({
+        environment: 'aws',
+      }),
+      diagnostics: [{ messageId: 'zonal', targets: ['host-m2'] }],
+      fix: 'none',
+    },
     {
       name: 'a host that was moved to another zone',
       topology: subnetPerZone(moveFirstHost),
