@@ -42,3 +42,27 @@ test('a finished design moves to another network, and its addresses lead to thei
   await keyboard.press('Enter');
   await expect(designer.hostsCell('Name of cp-3')).toBeVisible();
 });
+
+test('Hosts lists the networks that the host subnets lack, and one action confirms each', async ({
+  designer,
+}) => {
+  const { page, canvas } = designer;
+  const design = topology()
+    .zones(3)
+    .stacked(3)
+    .with(({ hosts }) => {
+      for (const [at, host] of hosts.entries()) host.addresses = [`10.${at + 1}.0.11`];
+    });
+  await designer.openFiles({ name: 'a.topology.json', content: JSON.stringify(design.build()) });
+  await canvas.root.getByText('10.1.0.11').first().dblclick();
+  await designer.hostsCell('Network 10.1.0.0/24').fill('10.1.0.0/26');
+  await designer.hostsCell('Network 10.2.0.0/24').focus();
+  const missing = page.getByText('Confirm each network');
+  await expect(missing).toContainText('lack 10.2.0.0/24, 10.3.0.0/24.');
+  await page.getByRole('button', { name: 'Confirm 10.2.0.0/24' }).click();
+  await expect(designer.hostsCell('Network 10.2.0.0/24')).toBeFocused();
+  await designer.hostsCell('Network 10.3.0.0/24').press('Enter');
+  await expect(missing).toBeHidden();
+  await designer.undoButton(/Confirm 10.3.0.0/).click();
+  await expect(missing).toContainText('lack 10.3.0.0/24.');
+});

@@ -5,6 +5,8 @@ import { planRetypedNetwork } from '../../../design/commands/elements/move-netwo
 import { describeSettingsLeftBehind } from '../../../design/commands/elements/settings-left-behind.ts';
 import {
   groupsWithoutNetwork,
+  missingNetworksOf,
+  planConfirmNetwork,
   planTypedNetwork,
   realNetworksOf,
 } from '../../../design/commands/series/typed-network.ts';
@@ -75,6 +77,10 @@ export function NetworkForm({ onPreview, onSuggested }: NetworkFormProps): React
   const field = useRef<HTMLInputElement>(null);
   const [draft, setTyped] = useState<Typed>();
   const fields = useMemo(() => networkFields(index, readOnly), [index, readOnly]);
+  const missing = useMemo(() => {
+    const all = missingNetworksOf(index);
+    return readOnly ? [] : fields.flatMap(({ cidr }) => (all.has(cidr) ? cidr : []));
+  }, [index, fields, readOnly]);
   const target = readOnly ? undefined : fields.find(({ key }) => key === draft?.key);
   const typed = target && draft;
   const [wasSent, setSent] = useState(false);
@@ -111,6 +117,10 @@ export function NetworkForm({ onPreview, onSuggested }: NetworkFormProps): React
     setTyped(undefined);
     onSuggested();
   };
+  const confirm = (cidr: string): void => {
+    const command = readOnly ? undefined : planConfirmNetwork(index, cidr);
+    if (command !== undefined) edit(command);
+  };
   if (fields.length === 0) return null;
   return (
     // The key handler only catches Escape from the fields inside the form.
@@ -127,7 +137,10 @@ export function NetworkForm({ onPreview, onSuggested }: NetworkFormProps): React
         handlers.onBlur(event);
         // A switch to another window also blurs the field, but it stays the active element.
         const next = event.relatedTarget ?? document.activeElement;
-        const hasLeft = !event.currentTarget.contains(next);
+        // Typing in another field would drop the text. The field of a group may change its position.
+        const isOtherField =
+          next instanceof HTMLInputElement && next !== field.current && !target?.group;
+        const hasLeft = isOtherField || !event.currentTarget.contains(next);
         if (!hasLeft || typed === undefined) return;
         if (typed.text.trim() === target?.cidr) setTyped(undefined);
         else move(() => setTyped(undefined));
@@ -162,12 +175,29 @@ export function NetworkForm({ onPreview, onSuggested }: NetworkFormProps): React
               spellCheck={false}
               autoComplete="off"
               autoCapitalize="off"
+              onKeyDown={(event) => {
+                if (event.key === 'Enter' && typed === undefined) confirm(cidr);
+              }}
               onChange={(event) => {
                 setSent(false);
                 setTyped({ key, text: event.target.value });
               }}
             />
             {isAssumed && <i title={t('network.assumedHint')}>{t('network.assumed')}</i>}
+            {missing.includes(cidr) && (
+              <Button
+                size="s"
+                aria-label={t('network.confirmOf', { cidr })}
+                disabled={typed !== undefined}
+                onClick={({ currentTarget }) => {
+                  // Focuses the field, because this button disappears.
+                  currentTarget.parentElement?.querySelector('input')?.focus();
+                  confirm(cidr);
+                }}
+              >
+                {t('network.confirm')}
+              </Button>
+            )}
           </span>
         );
       })}
@@ -182,6 +212,7 @@ export function NetworkForm({ onPreview, onSuggested }: NetworkFormProps): React
           </Button>
         </>
       )}
+      {missing.length > 0 && <small>{t('network.missing', { networks: missing })}</small>}
       {error && (
         <p id={errorId} role="alert">
           {say(error)}
