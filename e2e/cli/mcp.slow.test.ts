@@ -82,7 +82,7 @@ it('does eight everyday tasks in ten calls, with at most 8,000 characters of ans
     set: { 'cluster.endpoint': 'api.prod.example.com' },
   });
   expect(designed).toContain('Survives any one host or zone');
-  expect(designed).toMatch(/apply “subnet:vip-1:yes”: Yes\./);
+  expect(designed).toMatch(/apply “subnet:vip-1:yes”: Same VLAN\./);
   expect((await quorate(['check', `work/${file}`])).status).toBe(0);
 
   const reviewed = await call('review', { path: 'theirs.topology.json' });

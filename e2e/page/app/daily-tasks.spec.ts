@@ -30,7 +30,7 @@ test('the verdict leads from a list of hosts to a sound design, and to a slide',
   await expect(verdict.sentence).toContainText('if the load balancers share a VIP');
   await answer(/^They do$/);
   await expect(verdict.sentence).toContainText('an address can move');
-  await answer(/^Yes$/);
+  await answer(/^Same VLAN$/);
   await expect(verdict.sentence).toHaveText('Survives any one host or zone');
   for (const zone of ['FRA-1', 'WITNESS']) {
     expect(await canvas.shows(canvas.shape('zone', zone)), zone).toBe(true);

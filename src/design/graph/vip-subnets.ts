@@ -55,12 +55,14 @@ function straysGivenSegments(index: TopologyIndex, endpoint: VirtualIp, strays: 
   const isJoined = areOnOneSegment(index, sitesOfVip(index, endpoint)) === true;
   const home = inside.find((host) => segmentAt(index, host.failureDomain) !== undefined);
   const apart = holders.filter((host) => home && areOnDifferentSegments(index, home, host));
+  // Only a holder with an address shows that the VIP's subnet exists. Otherwise the VIP may be mistyped.
+  const addressed = inside.filter((host) => hostOrNeighbourAddress(index, endpoint, host));
   return [
     ...apart.map((host) => ({ host, subnet: { cidr: '', declared: true } })),
     ...strays.filter(
       ({ host, subnet }) =>
         !apart.includes(host) &&
-        (subnet.declared || !isJoined || !isInOtherSite(index, host, inside)),
+        (subnet.declared || !isJoined || !isInOtherSite(index, host, addressed)),
     ),
   ];
 }

@@ -82,13 +82,13 @@ describe('a VIP whose hosts may be in two subnets', () => {
 
   it('takes an answer', () => {
     const design = vipAcrossZones(['10.20.1.5', '10.20.2.5'], '10.20.1.100').build();
-    const yes = answerFirstQuestion(design, 'Yes');
+    const yes = answerFirstQuestion(design, 'Same VLAN');
     expect([yes.rules.includes('lb/vip-subnet'), yes.unknown, yes.sentence]).toEqual([
       false,
       [],
       undefined,
     ]);
-    const no = answerFirstQuestion(design, 'No');
+    const no = answerFirstQuestion(design, 'Routed');
     expect([no.rules.includes('lb/vip-subnet'), no.unknown, no.sentence]).toEqual([
       true,
       [],
@@ -258,11 +258,11 @@ describe('a wide prefix length of a VIP', () => {
       /zone, if an address can move between FRA-1 and MUC-2 by ARP\.$/,
     );
 
-    const yes = answerFirstQuestion(design, 'Yes');
+    const yes = answerFirstQuestion(design, 'Same VLAN');
     expect(yes.rules.filter((rule) => rule.startsWith('lb/vip'))).toEqual([]);
     expect(yes.sentence).toBeUndefined();
 
-    const no = answerFirstQuestion(design, 'No');
+    const no = answerFirstQuestion(design, 'Routed');
     expect(computeVerdict(indexTopology(no.after)).tolerates.zone?.tolerated).toBe(0);
     expect(no.rules).toContain('lb/vip-subnet');
     expect(no.sentence).toBeUndefined();

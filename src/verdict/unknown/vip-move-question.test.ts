@@ -70,8 +70,9 @@ describe('a VIP across zones', () => {
     ['in another cloud', across().cluster({ environment: 'other' }).build()],
   ])('has one question %s, which addresses do not bring back', (_, design) => {
     expect(judge(indexTopology(design)).facts).toHaveLength(1);
-    const yes = answerFirstQuestion(design, 'Yes').after;
-    const no = answerFirstQuestion(design, 'No').after;
+    const isCloud = design.cluster.environment === 'other';
+    const yes = answerFirstQuestion(design, isCloud ? 'It can move' : 'Same VLAN').after;
+    const no = answerFirstQuestion(design, isCloud ? 'It cannot' : 'Routed').after;
     expect([design, yes, no].map(colourOf)).toEqual(['amber', 'green', 'red']);
     for (const address of ['10.0.0.77', '10.0.7.5']) {
       for (const answered of [yes, no])
@@ -80,7 +81,7 @@ describe('a VIP across zones', () => {
   });
 
   it('is asked about again if it reaches a further zone', () => {
-    const { after } = answerFirstQuestion(across().build(), 'Yes');
+    const { after } = answerFirstQuestion(across().build(), 'Same VLAN');
     const moved = runCommands(after, {
       type: 'move-host',
       host: 'host-lb2',

@@ -76,7 +76,7 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
           denial(list);
           if (added.some(({ kind }) => kind === 'vip')) user.fail('The denied VIP is back');
         }
-        isVipDenied ||= fact === 'subnet' && english(edit.label) === 'No';
+        isVipDenied ||= fact === 'subnet' && english(edit.label) === 'Routed';
         const isJoined =
           user.index.topology.failureDomains.some(({ segment }) => segment) && !isVipDenied;
         if (!isJoined && hasSubnetPerSite(before) && !hasSubnetPerSite(user.index))
@@ -168,7 +168,11 @@ it.each([
   expect(denied.buttons.are).toBe('front');
   const ruledOut = loadBalancingChoices(denied.index).filter((each) => each.ruledOut);
   expect(ruledOut.map((each) => each.front)).toEqual(['pair', 'kubeVip']);
-  denied.reachGreen();
+  denied.clickUntilDone();
+  // The sites are routed, so the address that lb2 has from the masters’ network in fra cannot work.
+  const isStranded = site === 'ams' && net === '10.1.0';
+  expect(denied.sentence.endsWith('if lb2 gets an address of ams')).toBe(isStranded);
+  expect(denied.assessment.statement.colour).toBe(isStranded ? 'amber' : 'green');
 });
 
 it('asks where the hosts are that an answer has added', async () => {
