@@ -196,13 +196,14 @@ it('changes no confirmed cell, and leaves each followed one open until it is kep
 it('changes no other cell of an imported cluster, even when all its facts are entered', () => {
   fc.assert(
     fc.property(sketches, entries, fc.nat(2), (start, all, answered) => {
-      const unknown = [{ fact: 'kubernetes-version' }, { fact: 'pod-network' }];
-      const patches = [{ kubernetesVersion: '1.33.1' }, { podSubnets: ['172.20.0.0/16'] }];
+      const unknown = [{ fact: 'kubernetes-version' }, { fact: 'other-files' }];
+      const answers: Command[] = [
+        { type: 'update-settings', part: 'cluster', patch: { kubernetesVersion: '1.33.1' } },
+        { type: 'update-settings', part: 'checks', patch: { unknown: undefined } },
+      ];
       const imported = runCommands(
         { ...start, checks: { ...start.checks, unknown } },
-        ...patches
-          .slice(0, answered)
-          .map((patch): Command => ({ type: 'update-settings', part: 'cluster', patch })),
+        ...answers.slice(0, answered),
       );
       typeAll(imported, all, (before, after) => expect(after.value).toBe(before.value));
     }),
