@@ -12,6 +12,7 @@ import {
   mostConfigBytes,
   configTextsOrEmpty,
 } from '../../import/open/config-texts.ts';
+import { hasApiAddressOfNodes } from '../../import/configs/account/dialed-masters.ts';
 import { looksLikePlaybook } from '../../import/configs/evaluate/playbook-file.ts';
 import { withCollectedHosts } from '../../import/configs/tools/collected.ts';
 import { isEnvFile, withEnvValues } from '../../import/open/env-values.ts';
@@ -125,7 +126,8 @@ async function unusedEnvFiles(
 function unrecognisedFiles(all: readonly GivenConfig[]): readonly GivenConfig[] {
   if (all.some(looksLikePlaybook)) return [];
   return withCollectedHosts(all).filter(
-    (each) => each.host === undefined && !each.isEnv && !isConfig(each),
+    (each) =>
+      each.host === undefined && !each.isEnv && !isConfig(each) && !hasApiAddressOfNodes(each),
   );
 }
 

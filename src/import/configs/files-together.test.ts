@@ -113,11 +113,6 @@ const haproxyWithExtraBackend = (last: string): string =>
 it.each<[string, Record<string, string>, object]>([
   ['an unknown mode', kubeVipFiles('vip_wireguard'), { leftOut: ['setting vip_wireguard'] }],
   [
-    'Cilium on one master',
-    { inventory, 'cilium.yaml': 'k8sServiceHost: 10.0.0.11' },
-    { leftOut: ['one-master 10.0.0.11'] },
-  ],
-  [
     'the VIP as a backend',
     { 'haproxy.cfg': haproxyWithExtraBackend('10.0.0.100'), 'keepalived.conf': keepalivedFile() },
     { leftOut: ['backend 10.0.0.100'] },

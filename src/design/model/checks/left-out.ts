@@ -86,6 +86,7 @@ const leftOutTexts = localizedTexts({
     'The list has masters of several clusters: {about}. Skip all but one, or use them all if they are one cluster.',
   conflict: 'Quorate found conflicting entries for {about}, so the design may be wrong there.',
   column: 'The {count|column|columns} {about} {count|was|were} not used.',
+  // `one-master` occurs only in older saved designs. Imports store a fault of the master instead.
   'one-master':
     'Cilium reaches the API only through the master {about} (k8sServiceHost). The verdict does not consider that.',
   // `zone-column` occurs only in older saved designs. The verdict asks about each such column

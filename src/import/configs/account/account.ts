@@ -10,6 +10,7 @@ import type { Fact, GivenConfig } from '../facts.ts';
 import { hostsInFact } from '../assemble/clusters-apart.ts';
 import type { ReadSource } from '../read-sources.ts';
 import { shortName } from '../text/address-port.ts';
+import { withDialedMasters } from './dialed-masters.ts';
 import {
   addressesIn,
   isOfOtherProgram,
@@ -18,13 +19,7 @@ import {
   apiPortsIn,
   type AddressUse,
 } from './mentions.ts';
-import {
-  findCiliumVipBypasses,
-  isDocOrExample,
-  partlyReadFiles,
-  unreadFiles,
-  unreadTutorials,
-} from './unread-files.ts';
+import { isDocOrExample, partlyReadFiles, unreadFiles, unreadTutorials } from './unread-files.ts';
 
 const skippedFiles: Localized = {
   en: 'Skipped, because these are not known config files: {list}.',
@@ -108,7 +103,8 @@ export class Account {
     );
   }
 
-  withOmissions({ design, sources }: MadeDesign): ImportedDesign {
+  withOmissions({ design: read, sources }: MadeDesign): ImportedDesign {
+    const { design, files: searched } = withDialedMasters(read, this.#files);
     const own = new Set(sources.flatMap(({ file, facts }) => (facts.length > 0 ? [file] : [])));
     const isOfOtherDesign = (file: string): boolean =>
       !own.has(file) && this.#sources.some((each) => each.file === file && each.facts.length > 0);
@@ -122,12 +118,12 @@ export class Account {
       ...addresses,
       ...this.#missingNames(sources, own, addresses),
       ...this.#missingPorts(design.topology, own),
-      ...findCiliumVipBypasses(this.#files, design.topology),
       ...unreadTutorials(this.#files, sources, design.topology),
     ];
-    const listed = new Set(
-      leftOut.flatMap(({ about, place }) => about ?? place.replace(/:\d{1,9}$/, '')),
-    );
+    const listed = new Set([
+      ...searched,
+      ...leftOut.flatMap(({ about, place }) => about ?? place.replace(/:\d{1,9}$/, '')),
+    ]);
     const skipped = this.#files
       .filter(({ file, isEnv }) => !isEnv && !this.#readers.has(file) && !listed.has(file))
       .map(({ file }) => file);
