@@ -1,3 +1,4 @@
+import { describeGuessedMaster } from '../../verdict/statement/say-failure.ts';
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
 import { failureEventName } from '../../verdict/analysis/exact/describe-event.ts';
 import {
@@ -42,7 +43,11 @@ function formatFailureMatrix(
   switch (format) {
     case 'markdown':
       return printMarkdown(
-        [failureMatrixTable(index, matrix, language), failureMatrixCaveat(index)],
+        [
+          failureMatrixTable(index, matrix, language),
+          failureMatrixCaveat(index),
+          describeGuessedMaster(index),
+        ],
         language,
       );
     case 'csv':
@@ -51,7 +56,11 @@ function formatFailureMatrix(
       return `${JSON.stringify(failureMatrixJson(index, matrix, language))}\n`;
     case 'text':
       return printTerminal(
-        [failureMatrixTable(index, matrix, language), failureMatrixCaveat(index)],
+        [
+          failureMatrixTable(index, matrix, language),
+          failureMatrixCaveat(index),
+          describeGuessedMaster(index),
+        ],
         language,
       );
   }

@@ -14,7 +14,7 @@ import {
   headlineDetails,
 } from '../../verdict/analysis/scenario/tell-failure.ts';
 import type { ApiState } from '../../verdict/analysis/verdict.ts';
-import { summariseFailure } from '../../verdict/statement/say-failure.ts';
+import { describeGuessedMaster, summariseFailure } from '../../verdict/statement/say-failure.ts';
 import type { Dependence } from '../../verdict/statement/dependence.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import {
@@ -82,7 +82,12 @@ export function scenarioText(
       ),
     );
     return printTerminal(
-      [told, conditionalHeadline(index, played), optimisticResultLine(other)],
+      [
+        told,
+        conditionalHeadline(index, played),
+        describeGuessedMaster(index),
+        optimisticResultLine(other),
+      ],
       language,
     );
   }
@@ -98,7 +103,10 @@ export function scenarioText(
         effect: played.report.sides.some(isApiWorkingOn) ? undefined : headline.effect,
       }),
     });
-  return printTerminal([first, scenarioBlocks(index, played.report, other, isVerbose)], language);
+  return printTerminal(
+    [first, describeGuessedMaster(index), scenarioBlocks(index, played.report, other, isVerbose)],
+    language,
+  );
 }
 
 /**
