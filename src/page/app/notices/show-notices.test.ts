@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { fatalLossRule } from '../../../design/model/checks/waivers.ts';
 import { message } from '../../../design/model/message.ts';
 import { inEnglish } from '../../../testing/tell-scenario.ts';
@@ -9,18 +9,15 @@ import { createSessionStore } from '../../store/session-store.ts';
 import type { Toast } from '../../ui/toast.tsx';
 import { showNoticesAsToasts } from './show-notices.ts';
 
-function start() {
-  const design = topology()
-    .stacked(1)
-    .workers(1)
-    .with(({ checks }) =>
-      checks.waivers.push({
-        rule: fatalLossRule,
-        element: 'host-m1',
-        severity: 'off',
-        reason: 'Lab',
-      }),
-    );
+function start(builder = topology().stacked(1).workers(1)) {
+  const design = builder.with(({ checks }) =>
+    checks.waivers.push({
+      rule: fatalLossRule,
+      element: 'host-m1',
+      severity: 'off',
+      reason: 'Lab',
+    }),
+  );
   const stores = {
     document: createDocumentStore('id', design.build()),
     session: createSessionStore(),
@@ -62,4 +59,22 @@ it('closes an informing toast when a later gesture opens a panel, but keeps a wa
   dispatchEvent(new Event('pointerdown'));
   session.set({ panel: 'hosts' });
   expect(texts()).toEqual([['Refused.', undefined, undefined]]);
+});
+
+it('names a host that keeps its address in an empty routed site, unless the move is undone', async () => {
+  const routed = topology()
+    .zones(3)
+    .stacked(2)
+    .with(({ hosts }) => void (hosts[1]!.addresses = ['10.2.0.5']));
+  const { store, texts } = start(routed);
+  const move = { type: 'move-host', host: 'host-m2', failureDomain: 'zone-c' } as const;
+  store.dispatch(move);
+  store.undo();
+  await vi.dynamicImportSettled();
+  expect(texts()).toEqual([]);
+  store.dispatch(move);
+  await vi.dynamicImportSettled();
+  expect(texts()).toEqual([
+    ['master-2 keeps 10.2.0.5, which may not work in zone-c.', undefined, 'Undo'],
+  ]);
 });
