@@ -14,6 +14,7 @@ import {
   planTypedPrefixes,
   suggestedAddressRows,
 } from './typed-network.ts';
+import { asciiAddress } from '../../model/network/ascii-address.ts';
 
 const unusedPrefix: Localized = {
   en: 'The address of this endpoint is stored without a prefix. Remove /{length}.',
@@ -27,8 +28,7 @@ const lengthOfMask = (mask: string): number =>
 
 /** The networks of the addresses in `text` that have a prefix or a network mask. */
 function prefixesIn(text: string): Cidr[] {
-  return text
-    .normalize('NFKC')
+  return asciiAddress(text)
     .replace(/[ /]{1,3}(255(?:\.\d{1,3}){3})/g, (_, mask: string) => `/${lengthOfMask(mask)}`)
     .replace(/ ?\/ ?/g, '/')
     .split(/[\s,;、]+/)

@@ -1,14 +1,13 @@
 import { ipFamily, parseCidr } from '../../model/network/ip.ts';
 import { memoizeByText } from '../../model/utils/memoize.ts';
+import { asciiAddress } from '../../model/network/ascii-address.ts';
 
 /**
  * Splits a cell with several addresses. The prefix length or the network mask of a host address is
  * removed, as in `10.0.0.1/24` and `10.0.0.1 255.255.255.0`.
  */
 export const addressesInCell = memoizeByText((cell): readonly string[] => {
-  const parts = cell
-    // NFKC converts the full-width digits and dots of Chinese keyboards to ASCII.
-    .normalize('NFKC')
+  const parts = asciiAddress(cell)
     .replace(/ ?\/ ?/g, '/')
     .split(/[\s,;，；、]+/)
     .filter((part) => part !== '');
