@@ -20,8 +20,10 @@ describe('canvasFrameFor', () => {
     expect(right(1440, 0)).toBe(332);
     expect(right(1440, 320)).toBe(332);
     expect(right(1440, 400)).toBe(412);
-    expect([right(950, 0), right(950, 320)]).toEqual([0, 332]);
-    expect(canvasFrameFor({ width: 1440, height: 800 }, false, 0, 2000).right).toBe(0);
+    expect([right(950, 0), right(950, 320)]).toEqual([332, 332]);
+    // At 60%, this drawing leaves only a part of the closed panel's space.
+    expect(canvasFrameFor({ width: 1440, height: 800 }, false, 0, 2000).right).toBe(104);
+    expect(canvasFrameFor({ width: 1440, height: 800 }, false, 0, 3000).right).toBe(0);
     expect(canvasFrameFor({ width: 1440, height: 800 }, false, 320, 2000).right).toBe(332);
     const phone = canvasFrameFor({ width: 390, height: 600 }, true, 320);
     expect(phone).toMatchObject({ left: 0, right: 0 });
