@@ -36,6 +36,8 @@ function inPicture(svg: string, names: readonly string[]): string[] {
 test('a keepalived pair, and then its masters', async ({ designer }) => {
   const { mermaid } = designer;
   await add(designer, 'load-balancer', 2);
+  await designer.press('toggle-simulation');
+  await expect(designer.toast('needs masters and etcd')).toBeVisible();
   await designer.openPanel('mermaid');
   await mermaid.drawn('load-balancing');
   expect(await copiedLines(designer)).toEqual([
@@ -71,6 +73,8 @@ test('stacked etcd, with master-1 first', async ({ designer }) => {
   const masters = ['master-1', 'master-2', 'master-3'];
   await add(designer, 'load-balancer', 2);
   await add(designer, 'control-plane', 3);
+  await designer.page.keyboard.press('Shift+W');
+  await expect(designer.toast('needs etcd')).toBeVisible();
   await designer.page.getByRole('button', { name: 'On the masters' }).click();
   await expect(canvas.shapes('etcd')).toHaveCount(3);
   await designer.openPanel('mermaid');

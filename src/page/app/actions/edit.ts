@@ -35,6 +35,7 @@ import {
 } from './action-helpers.ts';
 import { copySelection, finishCut, duplicateSelection, pasteFromClipboard } from './clipboard.ts';
 import { comparisonIn, isSimulating, simulationIn } from '../../store/mode.ts';
+import { startSimulation } from '../../platform/react/start-simulation.ts';
 
 const shapes = actionCondition(
   (workspace) => hasSelectedShape(workspace) || hasSelectedDevice(workspace),
@@ -139,11 +140,10 @@ export const edit = {
     shortcuts: ['Shift+W'],
     needs: [components, knownDatastore],
     isChecked: ({ session }) => isSimulating(session.getState()),
-    run: ({ session }) => {
-      const { mode, enter, leave, set } = session.getState();
+    run: (workspace) => {
+      const { mode, leave, set } = workspace.session.getState();
       if (mode.kind === 'simulate') return leave('simulate');
-      enter({ kind: 'simulate', simulation: beginSimulation() });
-      if (isNarrow()) set({ panel: 'what-if' });
+      if (startSimulation(workspace, beginSimulation()) && isNarrow()) set({ panel: 'what-if' });
     },
   },
 } satisfies ActionRows;

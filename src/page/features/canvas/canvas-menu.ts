@@ -13,6 +13,7 @@ import { elementOfLine } from './scene/links.ts';
 import type { Scene } from './scene/use-scene.ts';
 import { useAddMenuItems } from './use-add-menu-items.ts';
 import { texts } from './texts.ts';
+import { startSimulation } from '../../platform/react/start-simulation.ts';
 
 /** The most links in the submenu. More would make it longer than the page. */
 const mostLinks = 20;
@@ -25,7 +26,8 @@ export interface MenuPlace {
 /** The menu items for an element or for the canvas. Empty while the menu is closed. */
 export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly MenuItem[] {
   const t = useTexts(texts);
-  const { session } = useWorkspace();
+  const workspace = useWorkspace();
+  const { session } = workspace;
   const edit = useEdit();
   const { index } = scene;
   const additions = useAddMenuItems();
@@ -105,8 +107,7 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
           id: 'what-if',
           label: t('menu.whatIf', { name: nameOf(index, id) }),
           icon: FlaskConical,
-          onSelect: () =>
-            session.getState().enter({ kind: 'simulate', simulation: simulationWithFailure(id) }),
+          onSelect: () => startSimulation(workspace, simulationWithFailure(id)),
         },
         { kind: 'separator', id: 'after-what-if' },
       ]

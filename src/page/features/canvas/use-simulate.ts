@@ -7,6 +7,7 @@ import { beginSimulation, toggleAllFailed } from '../../store/simulation.ts';
 import { simulateClick } from './interaction/simulate.ts';
 import type { Scene } from './scene/use-scene.ts';
 import { focusedShapeId } from './use-canvas-keys.ts';
+import { startSimulation } from '../../platform/react/start-simulation.ts';
 
 const noFailure: Localized = {
   en: 'An address cannot fail. Fail the host or load balancer that holds it.',
@@ -21,21 +22,22 @@ export interface Simulating {
 
 /** Handles clicks and keys on the canvas during a simulation, or starts one. */
 export function useSimulate({ index, layout }: Scene): Simulating {
-  const { session } = useWorkspace();
+  const workspace = useWorkspace();
+  const { session } = workspace;
   const { run: escape } = useAction('clear-selection');
   const press = useCallback(
     (id: string) => {
-      const { enter, simulate, notify } = session.getState();
+      const { simulate, notify } = session.getState();
       const running = simulationIn(session.getState());
       const hosts = layout.shapes.get(id)?.hosts;
       const start = running ?? beginSimulation();
       const isStack = hosts !== undefined && start.firstCutLocation === null;
       const next = isStack ? toggleAllFailed(start, hosts) : simulateClick(index, start, id);
       if (next === undefined) notify('info', message(noFailure));
-      else if (running === null) enter({ kind: 'simulate', simulation: next });
+      else if (running === null) startSimulation(workspace, next);
       else simulate(() => next);
     },
-    [index, layout, session],
+    [index, layout, session, workspace],
   );
   const onKeys = useCallback(
     (event: KeyboardEvent) => {
