@@ -49,7 +49,7 @@ test('the list is loaded on demand, searched and walked by keyboard alone', asyn
         .flatMap(({ name }) => (name.includes('rules-dialog') ? [name] : [])),
     );
   expect(await code()).toEqual([]);
-  await page.keyboard.press('r');
+  await designer.runCommand('show-rules');
   await expect(rules.search).toBeFocused();
   expect(await code()).not.toEqual([]);
   await page.keyboard.type(vridRange.title.en);
@@ -74,7 +74,10 @@ test('the list is loaded on demand, searched and walked by keyboard alone', asyn
 test('in Chinese', async ({ designer }) => {
   const { rules } = designer;
   await designer.switchLanguage();
-  await designer.page.keyboard.press('r');
+  await designer.page.keyboard.press('ControlOrMeta+k');
+  const name = label('app:actions.show-rules', {}, 'zh');
+  await designer.page.getByRole('dialog').getByRole('combobox').fill(name);
+  await designer.page.getByRole('option', { name }).first().click();
   await rules.search.fill(inLanguage(vridRange.title, 'zh'));
   await rules.rule('lb/vrid-range').click();
   await expect(rules.title(inLanguage(vridRange.title, 'zh'))).toBeVisible();

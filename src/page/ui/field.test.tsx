@@ -49,6 +49,7 @@ describe('TextField', () => {
       <TextField label="n" value="" onChange={() => {}} onCommit={onCommit} onCancel={onCancel} />,
     );
     press(input(), 'Enter', { isComposing: true });
+    press(input(), 'Enter', { keyCode: 229 });
     expect(onCommit).not.toHaveBeenCalled();
     press(input(), 'Enter');
     expect(onCommit).toHaveBeenCalledOnce();

@@ -13,6 +13,7 @@ import { cx } from './cx.ts';
 import type { IconComponent } from './icon.ts';
 import { Kbd } from './kbd.tsx';
 import styles from './search-list.module.css';
+import { isComposing } from './key-press.ts';
 
 export interface SearchListItem {
   /** Unique in the whole list. */
@@ -89,7 +90,7 @@ export function SearchList({
   };
   const handleKeyDown = (event: KeyboardEvent): void => {
     // While a Chinese word is being composed, Enter only ends the composition.
-    if (event.nativeEvent.isComposing) return;
+    if (isComposing(event.nativeEvent)) return;
     const at = items.findIndex(({ id }) => id === active);
     const to = indexAfterKey(event.key, at, items.length);
     if (to !== undefined) {

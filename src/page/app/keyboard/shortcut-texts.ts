@@ -26,7 +26,7 @@ export const shortcutTexts = {
     },
     hosts: {
       title: 'In Hosts',
-      next: 'Keep the value, and go to the next blue cell',
+      next: 'Keep the value, and go one cell down',
       walk: 'Move between rows',
       ends: 'Go to the first or last cell',
       discard: 'Discard what was typed',

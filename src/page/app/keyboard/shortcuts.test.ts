@@ -40,6 +40,13 @@ describe('matchesShortcut', () => {
     expect(matchesShortcut(press('=', { ctrlKey: true }), 'Mod+=', false)).toBe(true);
   });
 
+  it('finds Ctrl+Z by its position only if the layout has no Latin letter there', () => {
+    const held = { code: 'KeyZ', ctrlKey: true };
+    expect(matchesShortcut(press('я', held), 'Mod+Z', false)).toBe(true);
+    expect(matchesShortcut(press('y', held), 'Mod+Z', false)).toBe(false);
+    expect(matchesShortcut(press(';', held), 'Mod+Z', false)).toBe(false);
+  });
+
   it('compares digits by key code, because Shift changes the character', () => {
     const shifted = press('!', { code: 'Digit1', shiftKey: true });
     expect(matchesShortcut(shifted, 'Shift+1', false)).toBe(true);

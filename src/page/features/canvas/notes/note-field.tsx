@@ -10,6 +10,7 @@ import { useTexts } from '../../../platform/react/use-texts.ts';
 import { KEEPS_ESCAPE } from '../../../ui/editing-target.ts';
 import styles from './notes.module.css';
 import { texts } from './texts.ts';
+import { isComposing } from '../../../ui/key-press.ts';
 
 interface NoteFieldProps {
   readonly label: string;
@@ -42,9 +43,7 @@ export function NoteField({ label, text, width, longest, onEnd }: NoteFieldProps
   };
   const handleKey = (event: KeyboardEvent): void => {
     event.stopPropagation();
-    // Ignores keys during IME composition. Safari ends the composition before its last key, which
-    // has the code 229.
-    if (event.nativeEvent.isComposing || event.nativeEvent.keyCode === 229) return;
+    if (isComposing(event.nativeEvent)) return;
     if (event.key !== 'Escape' && (event.key !== 'Enter' || event.shiftKey)) return;
     event.preventDefault();
     finishEditing(true);

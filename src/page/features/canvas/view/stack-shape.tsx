@@ -17,6 +17,7 @@ import { texts } from '../texts.ts';
 import { ShapeBadges } from './shape-badges.tsx';
 import { useShapeDataAttributes } from './shape-parts.tsx';
 import styles from './shapes.module.css';
+import { isComposing } from '../../../ui/key-press.ts';
 
 /**
  * The most workers that can be added at once. Each needs a name and an address, so more would stall
@@ -107,7 +108,8 @@ function WorkerCounter({ hosts }: { hosts: readonly string[] }): ReactElement {
         onChange={({ target }) => setTyped(target.value)}
         onFocus={({ target }) => target.select()}
         onBlur={commit}
-        onKeyDown={({ key, currentTarget }) => {
+        onKeyDown={({ key, currentTarget, nativeEvent }) => {
+          if (isComposing(nativeEvent)) return;
           // Enter moves the focus to the card. The blur applies the number, and Ctrl+Z then undoes
           // that edit instead of the typing.
           if (key === 'Enter') currentTarget.closest<HTMLElement>('.react-flow__node')?.focus();
