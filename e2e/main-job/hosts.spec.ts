@@ -22,6 +22,7 @@ test('a template becomes real with a network and the keyboard', async ({ unopene
   await expect(designer.hostsCell('Interface of lb-1')).toBeFocused();
   await keyboard.type('ens192\n');
   await expect(designer.hostsCell('Interface of lb-2')).toHaveValue('ens192');
+  await keyboard.press('Enter');
   await expect(designer.hostsCell('DNS name of the API')).toBeFocused();
   await keyboard.type('k8s.shop.internal\nbackup.shop.internal\n');
   await expect(hosts.getByRole('button', namedBy('hosts:keep'))).toBeFocused();
@@ -43,9 +44,15 @@ test('names and addresses follow the first ones, and are a draft until they are 
   await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design) });
   await designer.openPanel('hosts');
   await designer.hostsCell('Cluster name').click();
-  for (const text of ['prod', 'r11', 'ams-cp01', 'ams-wk01', '10.40.8.21'])
-    await keyboard.type(`${text}\n`);
-  await expect(designer.hostsCell('Address of ams-wk01')).toBeFocused();
+  await keyboard.type('prod\nr11\n');
+  await expect(designer.hostsCell('Name of r12')).toBeFocused();
+  await designer.hostsCell('Name of master-1').click();
+  await keyboard.type('ams-cp01\n');
+  await designer.hostsCell('Name of worker-1').click();
+  // Types over one suggestion, and keeps the next.
+  await keyboard.type('ams-wk01\nams-wk05\n\n10.40.8.21\n');
+  await expect(designer.hostsCell('Name of ams-wk06')).toBeVisible();
+  await expect(designer.hostsCell('Address of ams-cp02')).toBeFocused();
   await expect(designer.hostsCell('Address of ams-cp03')).toHaveValue('10.40.8.23');
   await expect(canvas.root.locator('[data-example]', { hasText: /^r13$/ })).toBeVisible();
   await expect(canvas.root.locator('[data-example][title="ams-cp03"]')).toBeVisible();
@@ -55,6 +62,7 @@ test('names and addresses follow the first ones, and are a draft until they are 
   await expect(designer.hostsCell('Address of ams-cp03')).toHaveValue('');
   await keyboard.press('ControlOrMeta+Shift+z');
   await expect(hosts.getByRole('button', namedBy('hosts:footer.draft'))).toBeVisible();
+  await keyboard.press('Control+End');
   await keyboard.press('Enter');
   await expect(hosts.getByRole('button', namedBy('hosts:keep'))).toBeFocused();
   await keyboard.press('Enter');

@@ -122,6 +122,8 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     await keyboard.type('10.0.0.0/24\n');
     await expect(designer.hostsCell('Interface of lb-1')).toBeFocused();
     await keyboard.type('ens192\n');
+    // Passes the second interface, the API's name and the backup target.
+    await keyboard.type('\n\n\n');
     await expect(page.getByRole('button', { name: label('hosts:keep') })).toBeFocused();
     await press('Enter');
     await expect(page.getByText(label('hosts:footer.done'))).toBeVisible();

@@ -8,17 +8,18 @@ import { possibleOffers } from '../../../design/commands/offers/offer.ts';
 import { planCopy } from '../../../design/commands/parts/plan-paste.ts';
 import { planTypedName } from '../../../design/commands/series/follow.ts';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { hasOwnName } from '../../../design/model/checks/suggested-names.ts';
+import { hasOwnName, namedElementsOf } from '../../../design/model/checks/suggested-names.ts';
 import { parseTopology } from '../../../design/model/parsing/parse-topology.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { runToEnd } from '../../../design/model/utils/run-to-end.ts';
 import { runCommands } from '../../../testing/run-commands.ts';
-import { neutralSketch, typeName } from '../../../testing/sketch.ts';
+import { neutralSketch, typeName, typeAddress } from '../../../testing/sketch.ts';
 import { familiesWithFixes } from '../../../verdict/advice/diagnostic-fixes.ts';
 import { planPaletteDrop } from '../../store/plan-palette-drop.ts';
 import { typedCellCommand } from './cells.ts';
 import { cellsByRow } from './cluster-rows.ts';
 import { planKeepSuggestions, suggestionsIn } from './suggestions.ts';
+import { cellAfterEnter } from './cell-order.ts';
 
 /** The locations' names differ from the codes in the hosts' names. */
 const codes = { Frankfurt: 'fra', Munich: 'muc', 北京: 'bj', 'Site 4': 'dc4' } as const;
@@ -220,7 +221,7 @@ it.each(['configs', 'installer'] as const)(
       id,
       patch: { addresses: [`10.0.0.1${at}`] },
     }));
-    const design = typeName(runCommands(start, ...addresses), start.hosts[0]!.id, 'cp1');
+    const design = runCommands(typeName(start, start.hosts[0]!.id, 'cp1'), ...addresses);
     const chosen = (each: Topology): number =>
       runToEnd(buildDesignBundleInSteps(each, 'en', { download })).chosen.length;
     expect(
@@ -228,3 +229,37 @@ it.each(['configs', 'installer'] as const)(
     ).toBe(2);
   },
 );
+
+function enterOrderOf(design: Topology): string[] {
+  const rows = [cellsOf(design)];
+  const keys: string[] = [];
+  for (let cell = rows[0]![0]; cell !== undefined; cell = cellAfterEnter(rows, cell))
+    if (cell.what === 'name' || cell.what === 'address') keys.push(cell.key);
+  return keys;
+}
+
+it('visits every name and then every address with Enter, whatever was typed', () => {
+  fc.assert(
+    fc.property(sketches, entries, (start, all) => {
+      expect(enterOrderOf(typeAll(start, all, () => undefined))).toEqual([
+        ...[...start.failureDomains, ...start.hosts].map(({ id }) => `name ${id}`),
+        ...start.hosts.map(({ id }) => `address ${id}`),
+      ]);
+    }),
+    { numRuns: 40 },
+  );
+});
+
+it('renames no host with a real address, nor its location, after another name', () => {
+  fc.assert(
+    fc.property(sketches, fc.nat(), fc.constantFrom(...texts.name), (start, row, name) => {
+      const { id, failureDomain } = start.hosts[row % start.hosts.length]!;
+      const design = typeAddress(start, id, '10.0.0.11');
+      const isReal = (each: { id: string }): boolean => [id, failureDomain].includes(each.id);
+      const realIn = (each: Topology) => namedElementsOf(each).filter(isReal);
+      for (const other of namedElementsOf(design).filter((each) => !isReal(each)))
+        expect(realIn(typeName(design, other.id, name))).toEqual(realIn(design));
+    }),
+    { numRuns: 40 },
+  );
+});

@@ -27,6 +27,7 @@ import { settingGroups, settingFolds, type SettingKey } from './layout.ts';
 import styles from './settings.module.css';
 import { SurvivalGoalSelect, SubnetList, CommonRoundTripField } from './short-forms.tsx';
 import { texts } from './texts.ts';
+import { useClusterSubject } from './use-cluster-subject.ts';
 
 type Subjects = Readonly<Record<'checks' | 'cluster' | 'network', FormSubject>>;
 
@@ -81,7 +82,7 @@ function useSettingsSubjects(): Subjects {
   const { byField } = elementDiagnostics(counted, parts, names);
   return {
     checks: useSettingsSubject('checks'),
-    cluster: useSettingsSubject('cluster', byField),
+    cluster: useClusterSubject(byField),
     network: useSettingsSubject('network', byField),
   };
 }
