@@ -137,6 +137,7 @@ it('builds its archive, and checks the designs and diagrams of a repository', as
   expect(failed.log).toContain('is out of date');
   expect(readFileSync(inFolder('repository/out.sarif'), 'utf8')).toContain('prod.topology.yaml');
   expect(runStep(check, { 'fail-on': 'none' }).status).toBe(0);
+  expect(runStep(check, { 'fail-on': 'red' }).status).toBe(1);
   expect(runStep(check, { ...inputs, designs: '' }).status).toBe(1);
 
   // Nothing to check is never a success.
