@@ -19,6 +19,10 @@ test('AWS in three named zones is green after eight actions, and its zip has Ter
     async () => {
       // The card is amber until the cloud has a name, so it must not say “Recommended”.
       await expect(designer.frontChoice('outside')).toContainText('Usual choice');
+      await expect(page.locator('[data-owners] button').first()).toHaveAttribute(
+        'data-front',
+        'aws',
+      );
       await designer.frontChoice('aws').click();
     },
   ];
@@ -49,6 +53,10 @@ test('the keyboard previews fronts beside the chooser, and reaches their switche
   await canvas.select(canvas.shape('vip', 'api-vip'));
   await inspector.changeFront();
   await expect(designer.frontChoice('pair')).toBeFocused();
+  await expect(page.locator('[data-owners] button').first()).toHaveAttribute(
+    'data-front',
+    'external',
+  );
   await press('Tab');
   await expect(canvas.root).toContainText('kube-vip');
   await expect(designer.frontChoice('kubeVip')).toHaveAccessibleName(
