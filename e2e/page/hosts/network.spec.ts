@@ -40,5 +40,6 @@ test('a finished design moves to another network, and its addresses lead to thei
 
   await designer.hostsCell('Name of master-1').fill('cp-1');
   await keyboard.press('Enter');
-  await expect(designer.hostsCell('Name of cp-3')).toBeVisible();
+  // The other masters have real addresses, so they keep their names.
+  await expect(designer.hostsCell('Name of master-2')).toBeFocused();
 });
