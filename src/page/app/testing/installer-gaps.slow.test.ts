@@ -13,6 +13,8 @@ import { judge } from '../../../verdict/judge/judge.ts';
 import { ownSetupEdit } from '../../platform/react/own-setup.ts';
 import { LineUser } from './line-user.ts';
 import { fullVerdictText } from '../../../verdict/statement/statement.ts';
+import { readinessOf } from '../../../bundle/readiness.ts';
+import { buildDesignBundle } from '../../../bundle/design-bundle.ts';
 
 const say = (text: Message): string => renderMessage(text, 'en');
 const empty = () => topology().profile('learning').cluster({ kubernetesVersion: '1.35.4' });
@@ -53,11 +55,14 @@ describe.each(Object.entries(designs))('the installer’s gap %s', (gap, design)
     expect(installerGapsOf(user.index).map((each) => each.gap)).toEqual([gap]);
     expect(user.sentence).toMatch(/^Cannot be built as designed: /);
     expect([judge(user.index).colour, user.errors]).toEqual(['amber', []]);
+    const readiness = () => readinessOf(buildDesignBundle(user.index.topology, 'en'));
+    expect(readiness()).toBe('unbuildable');
     const [waiver] = user.assessment.diagnostics.flatMap(
       (each) => ownSetupEdit(design, each, say) ?? [],
     );
     user.edit(waiver?.command);
     expect(judge(user.index).colour).toBe('green');
+    expect(readiness()).not.toBe('unbuildable');
     for (const download of ['configs', 'installer'] as const) {
       const { files } = buildBundle(user.index.topology, { language: 'en', download });
       expect(files.find(({ path }) => path === 'README.md')?.content).toContain(
@@ -116,4 +121,10 @@ it('names the gap together with lost requests, and keeps a condition of the verd
   expect(verdictOf(nodes().dnsName(['m1', 'm2', 'm3']))).toMatch(/Loses requests.*Cannot be built/);
   const onAws = empty().cluster({ environment: 'aws' }).zones(3).stacked(3).workers(1);
   expect(verdictOf(onAws.cloudLoadBalancer('aws'))).toMatch(/^Cannot be built.*, if each zone/);
+});
+
+it('loses no requests with kubeasz if one etcd member stops, because each master uses all', () => {
+  const { diagnostics } = new LineUser(designFor('kubeasz', nodes().loadBalancers(2).vip(vip)))
+    .assessment;
+  expect(diagnostics.map(({ rule }) => rule)).not.toContain('lb/tcp-check');
 });

@@ -25,6 +25,12 @@ ruleTester(rule, {
   ],
   invalid: [
     {
+      name: 'another ssh user than root with kubeasz',
+      topology: topology().cluster({ installer: 'kubeasz', sshUser: 'ops' }).stacked(3),
+      diagnostics: [{ messageId: 'settings' }],
+      fix: 'none',
+    },
+    {
       name: 'encrypted Secrets with k0s',
       topology: withEncryption('k0s'),
       diagnostics: [{ messageId: 'settings' }],
