@@ -21,6 +21,7 @@ import { inEnglish } from '../../testing/tell-scenario.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { judge } from '../judge/judge.ts';
 import { questionOf } from './questions.ts';
+import { templateById } from '../../design/model/templates/registry.ts';
 
 /** Only the first `addressed` hosts have an address, each in its own network. */
 const sketch = (zones: number, addressed: number, vip: string) =>
@@ -124,3 +125,20 @@ it.each([1, 3])(
     expect(judge(indexTopology(after)).colour).toBe('red');
   },
 );
+
+it.each([
+  [[1, 2, 3], 'amber'],
+  [[1, 1, 1], 'green'],
+  [[1, 1, 7], 'green'],
+])('counts on a template’s one network unless the masters contradict it: %j', (thirds, colour) => {
+  const typed = [
+    ['host-lb-1', '10.41.1.5'],
+    ['host-lb-2', '10.41.1.6'],
+    ...thirds.map((third, at) => [`host-master-${at + 1}`, `10.41.${third}.1${at}`] as const),
+  ] as const;
+  const design = typed.reduce(
+    (each, [id, address]) => typeAddress(each, id, address),
+    templateById('stacked-3-zones')!.build(),
+  );
+  expect(judge(indexTopology(design)).colour).toBe(colour);
+});
