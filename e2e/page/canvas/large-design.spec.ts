@@ -51,7 +51,11 @@ test('the workers of a zone are one stack, which is counted, typed and dragged',
 test('a stack lists its hosts in Hosts, and fails as a whole', async ({ designer }) => {
   const { page, canvas, simulation } = designer;
   const stack = canvas.stack(139);
+  const spot = await canvas.headOf(stack);
   await canvas.select(stack);
+  await expect(designer.inspector.root).toBeVisible();
+  expect(await canvas.headOf(stack)).toEqual(spot);
+  await designer.page.mouse.dblclick(spot.x, spot.y);
   await expect(page.locator('[data-cell="name host-w1"]')).toBeInViewport();
   await page.keyboard.press('Escape');
 
