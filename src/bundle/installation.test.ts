@@ -33,8 +33,9 @@ it('names the image registry in every file that pulls images', () => {
   expect(file('what-to-mirror.md')).toContain(`"docker://${registry}/\${image##*/}"`);
   expect(file('flannel.sh')).toContain(`s#image: .*/#image: ${registry}/#`);
   // The files for Kubespray and KubeKey omit the registry, because their setting would apply to
-  // only some images.
-  expect(file('k8s-cluster.yml') + file('kubekey/config.yaml')).not.toContain(registry);
+  // only some images. KubeKey needs a registry for the image of etcd.
+  expect(file('k8s-cluster.yml')).not.toContain(registry);
+  expect(file('kubekey/config.yaml').split(registry)).toHaveLength(2);
   expect(file('tools/README.md')).toContain('settings of the design: Image registry.');
   expect(notes.join()).not.toContain('registry');
 });

@@ -82,7 +82,12 @@ it('names what the files ignore, an unknown release, and the DNS record', () => 
 
 it('is not ready with an etcd that no file installs', () => {
   const design = distributionDesign({ installer: 'k0s', hasEtcdHosts: true });
-  expect(readinessOf(buildDesignBundle(design, 'en'))).toBe('incomplete');
+  expect(readinessOf(buildDesignBundle(design, 'en'))).toBe('unbuildable');
+  const waivers = [
+    { rule: 'control-plane/not-exported', severity: 'off' as const, reason: 'Ours' },
+  ];
+  const waived = { ...design, checks: { ...design.checks, waivers } };
+  expect(readinessOf(buildDesignBundle(waived, 'en'))).toBe('incomplete');
 });
 
 it('has the connections of each installer in the firewall table', () => {

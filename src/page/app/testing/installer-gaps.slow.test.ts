@@ -124,7 +124,9 @@ it('names the gap together with lost requests, and keeps a condition of the verd
 });
 
 it('loses no requests with kubeasz if one etcd member stops, because each master uses all', () => {
-  const { diagnostics } = new LineUser(designFor('kubeasz', nodes().loadBalancers(2).vip(vip)))
-    .assessment;
+  const { diagnostics, statement } = new LineUser(
+    designFor('kubeasz', nodes().loadBalancers(2).vip(vip)),
+  ).assessment;
   expect(diagnostics.map(({ rule }) => rule)).not.toContain('lb/tcp-check');
+  expect(statement.colour).toBe('green');
 });

@@ -2,6 +2,7 @@ import { proxyBehindDirect } from '../../../design/graph/endpoint-target.ts';
 import { effectiveNodeProxy } from '../../../design/graph/node-proxy.ts';
 import { quorumSize } from '../../../design/graph/quorum.ts';
 import {
+  etcdAccessOf,
   controlPlaneBackendsOf,
   storesInLinks,
   votersOf,
@@ -189,6 +190,9 @@ function etcdRoutesOf(
   if (access.placement === 'stacked') {
     return access.members.flatMap(({ id }) => routeIfVoter(id, neverFails));
   }
+  // A stacked master has no links, even if its installer gives it all voters.
+  if (etcdAccessOf(index, component)?.placement === 'stacked')
+    return voters.length === 0 ? [] : [{ link: neverFails, voters }];
   return storesInLinks(index, component.id).flatMap((link): EtcdRoute[] => {
     const target = index.clusters.get(link.to) ?? index.clusterOfMember.get(link.to);
     if (target !== access.cluster) return [];
