@@ -122,3 +122,20 @@ it('takes the neighbours along if their zones share a layer-2 network', () => {
   const plan = planRetypedNetwork(indexTopology(design), '10.0.0.0/24', '10.77.0.0/22');
   expect(networksOf(runCommands(design, plan.command))).toEqual(['10.77.0.0/22']);
 });
+
+it('splits an assumed network into typed smaller ones, and changes no address', () => {
+  const start = topology()
+    .zones(3)
+    .stacked(3)
+    .with(({ hosts }) => {
+      for (const [at, host] of hosts.entries()) host.addresses = [`10.0.0.${64 * at + 11}`];
+    })
+    .build();
+  const cidrs = ['10.0.0.0/26', '10.0.0.64/26', '10.0.0.128/26'];
+  const { hosts, network } = cidrs.reduce(
+    (design, cidr) =>
+      runCommands(design, planRetypedNetwork(indexTopology(design), '10.0.0.0/24', cidr).command),
+    start,
+  );
+  expect([hosts, network.hostSubnets.map(({ cidr }) => cidr)]).toEqual([start.hosts, cidrs]);
+});
