@@ -31,6 +31,7 @@ test('cells are typed over, pasted into and undone, and a wrong one says why', a
   await expect(designer.hostsCell('Name of worker-4')).toBeFocused();
   await keyboard.type('gpu-1');
   await keyboard.press('Tab');
+  await keyboard.press('Tab');
   const zone = hosts.getByRole('combobox', { name: 'Zone of gpu-1' });
   await expect(zone).toBeFocused();
   await zone.selectOption({ label: 'zone-c' });
@@ -41,4 +42,18 @@ test('cells are typed over, pasted into and undone, and a wrong one says why', a
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   expect(copied).toMatch(/^gpu-1\tworker\t.*\tzone-c\t/m);
   expect(copied).not.toContain('worker-1');
+
+  await test.step('a list is typed row by row', async () => {
+    const list = ['edge-a', 'edge-b', 'athos', 'porthos'].map(
+      (name, at) => [name, `10.0.0.7${at}`] as const,
+    );
+    await designer.hostsCell('Name of lb-1').click();
+    for (const [name, ip] of list) {
+      await keyboard.type(name);
+      await keyboard.press('Tab');
+      await keyboard.type(`${ip}\n`);
+    }
+    for (const [name, ip] of list)
+      await expect(designer.hostsCell(`Address of ${name}`)).toHaveValue(ip);
+  });
 });

@@ -30,11 +30,12 @@ export function columnWidths(
   const widths = new Map<Column, number>([
     ['name', width('name', 166, 64)],
     ['runs', 112],
-    ['zone', Math.max(92, Math.min(longestPath, mostLetters / 2) * letter + 40)],
     ['address', width('address', 150, 20)],
   ]);
   const hasInterfaces = rows.some(({ cells }) => cells.interface !== undefined);
-  return hasInterfaces ? widths.set('interface', width('interface', 116, 20)) : widths;
+  if (hasInterfaces) widths.set('interface', width('interface', 116, 20));
+  // The location comes last, so that Tab leads from a name to its address.
+  return widths.set('zone', Math.max(92, Math.min(longestPath, mostLetters / 2) * letter + 40));
 }
 
 /** The kinds of location that the table shows, outermost first. Never empty. */

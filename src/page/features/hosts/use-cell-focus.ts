@@ -1,4 +1,12 @@
-import { useCallback, useEffect, useLayoutEffect, useMemo, useState, type RefObject } from 'react';
+import {
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  type RefObject,
+} from 'react';
 import { cellKey, firstOpenCell } from '../../store/hosts-cell.ts';
 import { topologyIndex, useSession, useWorkspace } from '../../platform/react/workspace.tsx';
 
@@ -9,6 +17,9 @@ export interface Caret {
   readonly goTo: (key: string) => void;
   /** Records that a cell has the focus, and selects its row's element (`card`) on the canvas. */
   readonly arrive: (key: string, card: string | undefined) => void;
+  /** The `card` of the focused row, if the user typed its name and went on with Tab. */
+  readonly tabbedRow: () => string | undefined;
+  readonly setTabbedRow: (card: string | undefined) => void;
 }
 
 /**
@@ -50,8 +61,10 @@ export function useCellFocus(
     return () => cancelAnimationFrame(frame);
   }, [asked, session, goTo, findOpenCell]);
 
+  const tabbed = useRef<string>(undefined);
   const arrive = useCallback(
     (key: string, card: string | undefined) => {
+      if (card !== tabbed.current) tabbed.current = undefined;
       setWish((before) => (before?.key === key ? before : { key }));
       const { selection, select, requestView } = session.getState();
       if (card === undefined) select([]);
@@ -63,5 +76,14 @@ export function useCellFocus(
     [session],
   );
   const at = wish?.key;
-  return useMemo(() => ({ at, goTo, arrive }), [at, goTo, arrive]);
+  return useMemo(
+    () => ({
+      at,
+      goTo,
+      arrive,
+      tabbedRow: () => tabbed.current,
+      setTabbedRow: (card) => void (tabbed.current = card),
+    }),
+    [at, goTo, arrive],
+  );
 }
