@@ -74,7 +74,11 @@ const WALKS = [
     await page.getByText('maxconn').first().waitFor();
     await picture('files');
     await press(page, 'show-mermaid');
-    await page.getByTestId('diagram').getByRole('img').first().waitFor();
+    await page.getByRole('tab', { name: label('Zones') }).click();
+    await page
+      .getByTestId('diagram')
+      .getByRole('img', { name: /Zones|可用区/ })
+      .waitFor();
     await picture('mermaid');
     await press(page, 'toggle-simulation');
     await click(page, /^fra$/);
@@ -129,7 +133,7 @@ async function savePicture(page, file) {
   writeFileSync(path.join(ROOT, 'docs/images', file), data, 'base64');
 }
 
-/** Draws the README's picture and the Mermaid block of `diagrams.md`, for the tutorial's design. */
+/** Draws the README's picture and the Mermaid blocks of `diagrams.md`, for the tutorial's design. */
 function drawFirstCluster() {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorate-'));
   writeFileSync(path.join(folder, 'hosts.csv'), HOSTS);
@@ -153,9 +157,13 @@ function drawFirstCluster() {
       `docs/images/prod${ending}.svg`,
     );
     const page = `docs/diagrams${ending}.md`;
+    const views = ['cluster', 'zones'];
     writeFileSync(
       path.join(ROOT, page),
-      read(page).replace(/(?<=```mermaid\n)[^`]+/, () => `${quorate(...render)}\n`),
+      read(page).replace(
+        /(?<=```mermaid\n)[^`]+/g,
+        () => `${quorate(...render, `--view=${views.shift()}`)}\n`,
+      ),
     );
   }
   rmSync(folder, { recursive: true });

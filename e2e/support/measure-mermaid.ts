@@ -66,7 +66,10 @@ export function measureMermaid(
         id.replace(/^drawn-/, '').replace(/^flowchart-(.*)-\d+$/, '$1') || (dataset['id'] ?? '');
       const outlineOf = (shape: Element) => shape.firstElementChild!.getBoundingClientRect();
       const boxes = [
-        ...all('.node').map((node) => ({ id: idOf(node), box: node.getBoundingClientRect() })),
+        ...all('.node:not(.gap)').map((node) => ({
+          id: idOf(node),
+          box: node.getBoundingClientRect(),
+        })),
         ...all('.cluster').flatMap((frame) => [
           { id: idOf(frame), box: outlineOf(frame) },
           {
@@ -104,7 +107,7 @@ export function measureMermaid(
           const linear = value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
           return sum + linear * [0.2126, 0.7152, 0.0722][at]!;
         }, 0.05);
-      const contrasts = all('.node, .cluster').map((shape) => {
+      const contrasts = all('.node:not(.gap), .cluster:not(.gap)').map((shape) => {
         const label = shape.querySelector('text, span.nodeLabel')!;
         const style = getComputedStyle(label);
         const ink = luminance(label instanceof SVGElement ? style.fill : style.webkitTextFillColor);

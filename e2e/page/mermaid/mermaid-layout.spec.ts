@@ -4,7 +4,7 @@ import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import { templateById } from '../../../src/design/model/templates/registry.ts';
 import { downgradeForOldMermaid } from '../../../src/picture/files/page-text.ts';
 import { drawView, views } from '../../../src/picture/mermaid/registry.ts';
-import { titleShapeId } from '../../../src/picture/mermaid/words.ts';
+import { guideIds, guidePrefix, titleShapeId } from '../../../src/picture/mermaid/words.ts';
 import { drawViewWithPanelOptions } from '../../../src/picture/mermaid/short-view.ts';
 import { ordinaryDesign } from '../../../src/testing/ordinary-design.ts';
 import { becomeMermaidSite, measureMermaid } from '../../support/measure-mermaid.ts';
@@ -35,6 +35,23 @@ test('a site draws the views without lines through boxes, in order and readable'
       expect(drawn.crossings, text).toEqual([]);
       expect(drawn.width, text).toBeLessThanOrEqual(widest);
       expect(drawn.contrast, text).toBeGreaterThanOrEqual(4.5);
+      if (text.includes(guideIds.path)) {
+        // Each step of the request path is left of the columns, and level with the first row of its layer.
+        const steps = [...text.matchAll(new RegExp(`^ +(${guidePrefix}[\\w-]+).*:::plain$`, 'gm'))];
+        const rows = ['balancer', 'master', 'dbclass']
+          .map((name) =>
+            [...text.matchAll(new RegExp(`^ +([\\w-]+).*:::${name}$`, 'gm'))].map(
+              ([, id]) => drawn.centres[id!]!,
+            ),
+          )
+          .filter(({ length }) => length > 0);
+        expect(steps, text).toHaveLength(rows.length);
+        for (const [n, row] of rows.entries()) {
+          const step = drawn.centres[steps[n]![1]!]!;
+          expect(step.x, text).toBeLessThan(Math.min(...row.map(({ x }) => x)));
+          expect(Math.abs(step.y - Math.min(...row.map(({ y }) => y))), text).toBeLessThan(5);
+        }
+      }
       if (view !== 'cluster') continue;
       const place = ({ failureDomain }: (typeof design.hosts)[number]): number =>
         design.failureDomains.findIndex(({ id }) => id === failureDomain);

@@ -236,7 +236,10 @@ export function hostCountInLabel(label: string): number {
   }
   const plain = /\((\d{1,2})\)|（(\d{1,2})）/.exec(text);
   if (plain !== null && isPlural(label)) return clampCount(Number(plain[1] ?? plain[2]));
-  const [, from, to] = rangePattern.exec(firstLine(text)) ?? [];
+  const [range = '', from, to] = rangePattern.exec(firstLine(text)) ?? [];
+  // `node1-node3` repeats its word and is a range, but `dc1-master-03` is a name.
+  const [, word = ''] = /^\d+-(\p{L}[\p{L}_-]*)/u.exec(range.toLowerCase()) ?? [];
+  if (!text.slice(0, text.indexOf(range)).toLowerCase().endsWith(word)) return 1;
   const length = Number(to) - Number(from) + 1;
   return length > 1 && length <= mostCopies && Number(from) <= 1 ? length : 1;
 }

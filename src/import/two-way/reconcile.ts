@@ -11,6 +11,7 @@ import { flattenLayers } from '../mermaid/layers/flatten-layers.ts';
 import { layerPatterns } from '../mermaid/layers/words.ts';
 import { oneLine } from '../mermaid/label-readings.ts';
 import { firstLine } from '../mermaid/roles.ts';
+import { furtherRolesOf } from '../mermaid/zone-columns.ts';
 import { indexFlowchart, compareCharts } from './comparison.ts';
 import { planWorkerCountEdit } from './counts.ts';
 import { planApplianceEdits } from './device-edits.ts';
@@ -74,7 +75,8 @@ export function reconcileTextEdits(
   const added = new Set(comparison.added.map(({ id }) => id));
   const places = { plan, old, edited, comparison, oldShapes: known.shapes, shapes };
 
-  const newShapes = { plan, view, edited, added, shapes, made };
+  const furtherRoles = (label: string) => furtherRolesOf(label, text, known.flowchart);
+  const newShapes = { furtherRoles, plan, view, edited, added, shapes, made };
   planNewLocations(plan, oldPlain, editedPlain);
   planNewShapes(newShapes);
   planNewLayerShapes(newShapes);
@@ -133,7 +135,11 @@ export function reconcileTextEdits(
     labelsIn(text).find(
       (each) => !drawnLabels.has(String(each)) && !layerPatterns.reworded.test(each[1]),
     ) ?? [];
-  const isLayered = oldPlain.vertices.some(({ stated }) => stated !== undefined);
+  const { guides } = known.flowchart;
+  if (guides && !sameValue(guides.margin, text.guides?.margin)) plan.addNote(marginEdited, {});
+  else if (guides && !sameValue(guides.cards, text.guides?.cards))
+    plan.noteIfUnchanged(cardEdited, {});
+  const isLayered = !guides && oldPlain.vertices.some(({ stated }) => stated !== undefined);
   if (isLayered && typed !== undefined && plan.notes.length === 0)
     plan.noteIfUnchanged(followsDesign, { label: oneLine(typed) });
   const notes = [
@@ -142,6 +148,14 @@ export function reconcileTextEdits(
   ];
   return { commands: plan.commands, notes, topology: plan.topology };
 }
+
+const marginEdited: Localized = {
+  en: 'Edits outside the columns change nothing in the design, so edit the request path in the view “Cluster”.',
+};
+
+const cardEdited: Localized = {
+  en: 'A card such as “etcd on cp-1” follows its host, so edit the host’s line, or use the view “Cluster”.',
+};
 
 const followsDesign: Localized = {
   en: '“{label}” changes nothing, because these words follow from the design. Edit the shape with the host’s name, or use “Hosts”.',

@@ -13,6 +13,7 @@ import { flowchartOf } from '../../testing/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { devicesIn } from '../../design/model/load-balancing/devices.ts';
 import { downgradeForOldMermaid } from '../files/page-text.ts';
+import { drawView } from './registry.ts';
 import { drawViewWithPanelOptions, defaultViewOf, offeredViews } from './short-view.ts';
 import { viewIds, type ViewId } from './view.ts';
 
@@ -168,14 +169,14 @@ it('gives a title that an import does not see, whatever it says', async () => {
 
 describe('notes', () => {
   it('are joined to their host, lie in their zone, or stand alone', () => {
-    const text = textOf(shop, 'failure-domains');
+    const { text } = drawView(indexTopology(shop), 'failure-domains', {});
     expect(text).toContain('\n  master-3 -.- note1>"On loan until May"]:::note\n');
     expect(text).toMatch(/FRA-1\]\n(?: {2}.*\n)+ {2}note2>"etcd over dark fibre"\]:::note\nend/);
     expect(text).toContain('\nnote3>"Phase 2"]:::note\n');
   });
 
   it('keep their line in a text for an old Mermaid', async () => {
-    const text = textOf(shop, 'failure-domains');
+    const { text } = drawView(indexTopology(shop), 'failure-domains', {});
     expect((await flowchartOf(downgradeForOldMermaid(text))).edges).toEqual(
       (await flowchartOf(text)).edges,
     );

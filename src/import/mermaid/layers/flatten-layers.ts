@@ -6,17 +6,18 @@ import {
   type FlowchartEdge,
   type FlowchartSubgraph,
   type FlowchartVertex,
-  type NamedPlace,
   withoutVertices,
 } from '../../flowchart.ts';
 import { isNoteShape } from '../flowchart-notes.ts';
 import { oneLine } from '../label-readings.ts';
+import { withNoteOwners } from '../zone-columns.ts';
 import { expandLayerArrow, mostLayerLines } from './arrows.ts';
 import { conflictingHostNames } from './conflicts.ts';
 import {
   LayerHosts,
   type TextLayer,
-  parseLocationOrZone,
+  locationChainTo,
+  readFootnote,
   readLayerEndpoint,
   readLayerShape,
   withFullHostNames,
@@ -33,7 +34,7 @@ const texts = localizedTexts({
 /**
  * Converts Quorate's layered diagram to a plain flowchart: labels become `stated` facts, each
  * connection gets its own edge, and only etcd keeps its subgraph. Any other flowchart only gets
- * its full host names.
+ * its full host names, and the owners of notes below columns.
  * @param earlier the same diagram before an edit
  */
 export function flattenLayers(
@@ -51,7 +52,8 @@ export function flattenLayers(
   // Uses the DNS suffixes from before the edit, so that deleting their Mermaid comment renames no
   // host.
   const endings = earlier.nameEndings ?? [];
-  if (layers.length === 0) return { rest: withFullHostNames(flowchart, endings), remarks: [] };
+  if (layers.length === 0)
+    return { rest: withFullHostNames(withNoteOwners(flowchart, earlier), endings), remarks: [] };
   const hosts = new LayerHosts(layers, endings, before);
   const shapes = readLayeredShapes(flowchart, layers, hosts);
   const byId = new Map(layers.map((layer) => [layer.frame.id, layer]));
@@ -169,35 +171,10 @@ function readLayeredShapes(
     layer.shapes.map((each) => readLayerShape(each, layer, hosts)),
   );
   const chains = framed.map(({ stated }) => stated.places).toSorted((a, b) => b.length - a.length);
-  /**
-   * Returns `place` with its enclosing locations, taken from the most detailed label that has it.
-   */
-  const locationChainTo = (
-    place: NamedPlace | undefined,
-    among = chains,
-  ): readonly NamedPlace[] | undefined => {
-    const isSame = ({ kind, name }: NamedPlace): boolean =>
-      kind === place?.kind && name === place.name;
-    const chain = among.find((each) => each.some(isSame));
-    return chain?.slice(0, chain.findIndex(isSame) + 1);
-  };
-  const readNote = (note: FlowchartVertex): FlowchartVertex => {
-    const [heading = '', ...lines] = note.label.split('\n');
-    if (!heading.endsWith(':') || lines.length === 0) return note;
-    const owner = heading.slice(0, -1);
-    const name = hosts.findFullName(owner);
-    const places =
-      name === undefined
-        ? locationChainTo(parseLocationOrZone(owner))
-        : [{ kind: 'host', name } as const];
-    return places
-      ? { ...note, label: lines.join('\n'), stated: { roles: [], places, settings: {} } }
-      : note;
-  };
   const shapes = new Map(
     vertices.map((each) => [
       each.id,
-      isNoteShape(each) ? readNote(each) : (readLayerEndpoint(each) ?? each),
+      isNoteShape(each) ? readFootnote(each, hosts, chains) : (readLayerEndpoint(each) ?? each),
     ]),
   );
   // Adds the region to shapes that name only a zone, because only the labels of masters include it.

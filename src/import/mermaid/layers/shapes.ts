@@ -25,6 +25,8 @@ export interface TextLayer {
   readonly shapes: readonly FlowchartVertex[];
 }
 
+type LayerShapes = Omit<TextLayer, 'frame'>;
+
 export type StatedVertex = FlowchartVertex & { readonly stated: StatedFacts };
 
 /** Resolves the host names that labels and arrows use in a layered diagram. */
@@ -36,9 +38,9 @@ export class LayerHosts {
    * @param earlier the layers before an edit, because other labels may still use a host's old name
    */
   constructor(
-    layers: readonly TextLayer[],
+    layers: readonly LayerShapes[],
     endings: readonly string[],
-    earlier: readonly TextLayer[],
+    earlier: readonly LayerShapes[],
   ) {
     this.#endings = endings;
     // Indexes masters and etcd first, so that a co-located component with the same name does not
@@ -104,7 +106,7 @@ export function withFullHostNames(flowchart: Flowchart, endings: readonly string
   };
 }
 
-const layerPriorityOf = ({ kind }: TextLayer): number =>
+const layerPriorityOf = ({ kind }: LayerShapes): number =>
   kind === 'control-plane' ? 0 : kind === 'etcd' ? 1 : 2;
 
 /**
@@ -115,6 +117,38 @@ export function parseLocationOrZone(line: string): NamedPlace | undefined {
   return (
     parseLocationLine(line) ?? (layerPatterns.in.test(line) ? { kind: 'zone', name } : undefined)
   );
+}
+
+type LocationChain = readonly NamedPlace[];
+
+/** Returns `place` with its enclosing locations, taken from the first of `chains` that has it. */
+export function locationChainTo(
+  place: NamedPlace | undefined,
+  chains: readonly LocationChain[],
+): LocationChain | undefined {
+  const isSame = ({ kind, name }: NamedPlace): boolean =>
+    kind === place?.kind && name === place.name;
+  const chain = chains.find((each) => each.some(isSame));
+  return chain?.slice(0, chain.findIndex(isSame) + 1);
+}
+
+/** Moves the owner that the first line of a note names, such as `cp-1:` or `in fra:`, to `stated`. */
+export function readFootnote(
+  note: FlowchartVertex,
+  hosts: LayerHosts,
+  chains: readonly LocationChain[],
+): FlowchartVertex {
+  const [heading = '', ...lines] = note.label.split('\n');
+  if (!heading.endsWith(':') || lines.length === 0) return note;
+  const owner = heading.slice(0, -1);
+  const name = hosts.findFullName(owner);
+  const places =
+    name === undefined
+      ? locationChainTo(parseLocationOrZone(owner), chains)
+      : [{ kind: 'host', name } as const];
+  return places
+    ? { ...note, label: lines.join('\n'), stated: { roles: [], places, settings: {} } }
+    : note;
 }
 
 const fixedLines = new Set<string>([

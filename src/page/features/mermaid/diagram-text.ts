@@ -3,10 +3,11 @@ import type { Diagram, ViewOptions } from '../../../picture/mermaid/view.ts';
 /** Maximum number of boxes for automatic drawing. With more, Mermaid takes seconds. */
 export const maxAutoDrawnBoxes = 100;
 
-/** Number of boxes in a flowchart, including subgraphs. A line has one box, or a master and its member. */
+/** Number of visible boxes in a flowchart, including subgraphs. A line has one box, or a master and its member. */
 export function countBoxes(text: string): number {
   return (
-    text.match(/^ *(?:subgraph )?(?!end$)[\w-]+(?:[[({]|:::|$)| --- [\w-]+\[\(/gm)?.length ?? 0
+    text.match(/^(?!.*:::gap$) *(?:subgraph )?(?!end$)[\w-]+(?:[[({]|:::|$)| --- [\w-]+\[\(/gm)
+      ?.length ?? 0
   );
 }
 

@@ -1,0 +1,68 @@
+import { blankLine } from '../../../format/mermaid-label.ts';
+import type { MermaidVertex } from '../../../format/print-mermaid.ts';
+import { labelWidthOf, widestRow } from '../rows.ts';
+
+type Cell = readonly MermaidVertex[];
+/** One cell for each column. The first column is the request path. */
+type Row = readonly Cell[];
+
+/** The width in pixels of a table that cannot wrap further. On GitHub, its text still has 10 px. */
+const widestTable = 1_300;
+
+/** Breaks the rows until the table fits on a page. Undefined if one shape in each cell is too wide. */
+export function wrappedToFit(rows: readonly Row[]): readonly Row[] | undefined {
+  for (const most of [3, 2, 1]) {
+    const table = rows.flatMap((row) => wrappedRow(row, most));
+    if (tableWidthOf(table) <= (most === 1 ? widestTable : widestRow)) return table;
+  }
+  return undefined;
+}
+
+function wrappedRow(row: Row, most: number): Row[] {
+  const length = Math.ceil(Math.max(...row.map((cell) => cell.length)) / most);
+  return Array.from({ length }, (_, n) => row.map((cell) => cell.slice(n * most, (n + 1) * most)));
+}
+
+function tableWidthOf(rows: readonly Row[]): number {
+  const widthOf = (cell: Cell = []) =>
+    cell.reduce((sum, { label = '' }) => sum + labelWidthOf(label) + 20, 55);
+  return (rows[0] ?? []).reduce(
+    (sum, _, at) => sum + Math.max(...rows.map((row) => widthOf(row[at]))),
+    0,
+  );
+}
+
+/**
+ * The cells of column `at`, with a `gap` in each empty one, and labels padded to the height of their
+ * row. Mermaid lays out each box alone, so rows are level only if each box fills them alike.
+ */
+export function filledColumn(rows: readonly Row[], at: number, gap: () => MermaidVertex): Cell[] {
+  const linesOf = ({ label = '' }: MermaidVertex) => label.split('\n');
+  return rows.map((row) => {
+    const length = Math.max(...row.flat().map((each) => linesOf(each).length));
+    return (row[at]?.length ? row[at] : [gap()]).map((each) => ({
+      ...each,
+      label: Array.from({ length }, (_, n) => linesOf(each)[n] || blankLine).join('\n'),
+    }));
+  });
+}
+
+/** Chains of ids that put each cell below the one before it, except where `hasArrow` already does. */
+export function chainsDown(
+  cells: readonly Cell[],
+  hasArrow: (from: string, to: string) => boolean,
+): string[][] {
+  const chains: string[][] = [];
+  const idAt = (cell: Cell, at: number): string => (cell[at] ?? cell.at(-1)!).id;
+  for (const [row, lower] of cells.slice(1).entries()) {
+    const upper = cells[row]!;
+    for (let at = 0; at < Math.max(upper.length, lower.length); at += 1) {
+      const [from, to] = [idAt(upper, at), idAt(lower, at)];
+      if (hasArrow(from, to)) continue;
+      const chain = chains.find((each) => each.at(-1) === from);
+      if (chain === undefined) chains.push([from, to]);
+      else chain.push(to);
+    }
+  }
+  return chains;
+}
