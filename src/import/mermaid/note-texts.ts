@@ -3,7 +3,7 @@ import { localizedTexts } from '../../design/model/message.ts';
 /** The import notes for a diagram: assumptions, missing values and unrecognised parts. */
 export const noteTexts = localizedTexts({
   pathNotRead:
-    'The request path beside the columns was not read, so import the view “Cluster” to get the endpoint and the connections.',
+    'The request path next to the columns was not read, so import the view “Cluster” to get the endpoint and the connections.',
   vipAddress: 'The diagram has no address for VIP {name}. Enter it.',
   vipAssumed: 'The diagram has no VIP for {members}. {name} is assumed.',
   kubeVipAssumed: 'VIP {name} points directly to masters, so kube-vip is assumed.',

@@ -251,6 +251,7 @@ class PlainPicture {
     const { zone, frame, cards } = this.#colours;
     if (part !== 'box') return { fill: cards.host.fill, stroke: cards.host.edge, ...own };
     // The text gives frames light colours, because it does not know the site. Here the theme is known.
+    if (own['stroke'] === 'none') return { fill: 'none', stroke: 'none' };
     return { fill: zone, stroke: frame, ...(own['fill'] !== pictureColours.light.zone && own) };
   }
 }

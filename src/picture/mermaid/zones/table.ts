@@ -19,8 +19,11 @@ export function wrappedToFit(rows: readonly Row[]): readonly Row[] | undefined {
 }
 
 function wrappedRow(row: Row, most: number): Row[] {
-  const length = Math.ceil(Math.max(...row.map((cell) => cell.length)) / most);
-  return Array.from({ length }, (_, n) => row.map((cell) => cell.slice(n * most, (n + 1) * most)));
+  const longest = Math.max(...row.map((cell) => cell.length));
+  const length = Math.ceil(longest / most);
+  // Four shapes become two and two, which is narrower than three and one.
+  const size = Math.ceil(longest / length);
+  return Array.from({ length }, (_, n) => row.map((cell) => cell.slice(n * size, (n + 1) * size)));
 }
 
 function tableWidthOf(rows: readonly Row[]): number {
