@@ -139,9 +139,16 @@ describe('exported files give the same design when imported', () => {
             ...settings,
           ) as object;
           const known = Object.entries(all).filter(([key]) => !(untold as string[]).includes(key));
+          // Without workers, kubeasz gets the masters as workers, so that pods can run.
+          const alsoWorkers =
+            tool === 'kubeasz' && roleAddressesInDesign(design, 'worker').length === 0
+              ? roleAddressesInDesign(design, 'control-plane').map((role) =>
+                  role.replace('control-plane', 'worker'),
+                )
+              : [];
           expect({ tool, roles, ...read }).toMatchObject({
             tool,
-            roles: roleAddressesInDesign(design, ...kinds),
+            roles: [...roleAddressesInDesign(design, ...kinds), ...alsoWorkers],
             ...Object.fromEntries(known),
           });
         }
