@@ -32,6 +32,7 @@ test('typed edits are drawn, previewed, and applied as one step', async ({
 }) => {
   const { mermaid, canvas, page } = designer;
   const before = await designer.topology();
+  await expect.poll(() => mermaid.svg()).toContain('Survives');
   await atEndOf(designer, 'master-3(master-3)');
   for (const _ of '):::master') await page.keyboard.press('ArrowLeft');
   await page.keyboard.type('-new');
@@ -42,6 +43,7 @@ test('typed edits are drawn, previewed, and applied as one step', async ({
   );
   await expect(canvas.root).toContainText('master-9');
   await expect.poll(() => mermaid.svg()).toContain('master-9');
+  expect(await mermaid.svg()).not.toContain('Survives');
   await expect(designer.undoButton()).toBeDisabled();
   expect(await mermaid.copy()).toContain('m9(master-9)');
 
@@ -135,4 +137,11 @@ test('an exported text that was edited elsewhere shows its changes', async ({
   await expect(designer.designName).toHaveText('Three masters in three zones');
   await changes.decide('undo', 'elsewhere');
   await expect(canvas.shape('control-plane', 'master-3')).toBeVisible();
+});
+
+test('a new design closes the panel, which would cover the templates', async ({
+  unopened: designer,
+}) => {
+  await designer.press('new-design');
+  await expect(designer.mermaid.text).toBeHidden();
 });

@@ -3,7 +3,7 @@ import { localizedTexts } from '../../design/model/message.ts';
 /** The import notes for a diagram: assumptions, missing values and unrecognised parts. */
 export const noteTexts = localizedTexts({
   pathNotRead:
-    'The request path next to the columns was not read, so import the view “Cluster” to get the endpoint and the connections.',
+    'Only the hosts and their locations were read, not the request path. Add the API endpoint and the links, and check the load balancers’ software, or import the view “Cluster”.',
   vipAddress: 'The diagram has no address for VIP {name}. Enter it.',
   vipAssumed: 'The diagram has no VIP for {members}. {name} is assumed.',
   kubeVipAssumed: 'VIP {name} points directly to masters, so kube-vip is assumed.',
@@ -42,3 +42,12 @@ export function shortList(items: readonly string[]): readonly string[] {
   const rest = distinct.length - shown.length;
   return rest > 0 ? [...shown, `… (+${rest})`] : shown;
 }
+
+/** The notes that call absent what the request path of the view `zones` shows. `pathNotRead` replaces them. */
+export const notesAboutPath = new Set([
+  noteTexts.noSoftware,
+  noteTexts.chooser,
+  noteTexts.noForwarding,
+  noteTexts.storesAssumed,
+  noteTexts.noApiName,
+]);

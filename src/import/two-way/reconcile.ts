@@ -150,7 +150,7 @@ export function reconcileTextEdits(
 }
 
 const marginEdited: Localized = {
-  en: 'Edits outside the columns change nothing in the design, so edit the request path in the view “Cluster”.',
+  en: 'Only hosts and locations can be changed here, so Apply discards your other edits. To keep their wording, copy the text. To change connections, use the view “Cluster”.',
 };
 
 const cardEdited: Localized = {

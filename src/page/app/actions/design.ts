@@ -28,7 +28,14 @@ const noChooser = {
 
 export const designActions = ({ disk }: Services) =>
   ({
-    'new-design': { icon: FilePlus2, run: ({ openDesign }) => openDesign(blankTopology()) },
+    'new-design': {
+      icon: FilePlus2,
+      run: ({ openDesign, session }) => {
+        openDesign(blankTopology());
+        // An open panel would cover the templates.
+        session.getState().set({ panel: null });
+      },
+    },
     'open-file': { icon: FolderOpen, shortcuts: ['Mod+O'], run: openFile },
     'open-folder': {
       icon: FolderInput,

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { Command } from '../../../design/commands/command.ts';
 import { sanitizeMermaidSource } from '../../../import/mermaid/mermaid-source.ts';
 import { describeTextEdits } from '../../../import/two-way/describe-edits.ts';
+import { withoutVerdict } from '../../../picture/mermaid/title.ts';
 import type { Diagram, ViewId, ViewOptions } from '../../../picture/mermaid/view.ts';
 import type { ParsedFlowchart } from '../../../import/flowchart.ts';
 import { message, type Localized, type Message } from '../../../design/model/message.ts';
@@ -26,7 +27,7 @@ const editedText: Localized = { en: 'Apply the Mermaid text' };
 /** What the edits of a text would do to the design. */
 export interface TextProposal {
   readonly ok: true;
-  /** The text without typed directives, which could change how Mermaid draws. */
+  /** The text without typed directives, which could change how Mermaid draws, and without the old verdict. */
   readonly text: string;
   readonly boxes: number;
   readonly direction: ViewOptions['direction'];
@@ -140,7 +141,7 @@ async function proposeEdits(
   const spacing = drawn.text.split('\n').filter((line) => line.trimStart().startsWith('%%{'));
   return {
     ok: true,
-    text: [sanitizeMermaidSource(text).text, ...spacing].join('\n'),
+    text: [sanitizeMermaidSource(withoutVerdict(text)).text, ...spacing].join('\n'),
     boxes: vertices.length + subgraphs.length,
     direction: directionOf(direction),
     commands,
