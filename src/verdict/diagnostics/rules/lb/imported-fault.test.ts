@@ -56,6 +56,7 @@ ruleTester(rule, {
         ['shared-ipvs', 'warning'],
         ['unused-by-nodes', 'warning'],
         ['lease-through-vip', 'error'],
+        ['lease-through-service', 'warning'],
       ] as const
     ).map(([kind, severity]) => ({
       name: kind,
