@@ -33,6 +33,17 @@ describe('the proxy on each node', () => {
     );
   });
 
+  // The hash covers comments too. A new one restarts the proxy on every running worker.
+  it.each([
+    ['haproxy', '9ad31b8532bd'],
+    ['nginx', 'f7236232db74'],
+  ] as const)('keeps the hash that Quorate 0.9.0 gave the config of %s', (software, hash) => {
+    const { read } = bundleOf(topology().stacked(3).workers(2).nodeProxy({ software }).build());
+    expect(read('hosts/worker-1/etc/kubernetes/kubeadm/node-proxy.yaml')).toContain(
+      `quorate/settings: ${hash}\n`,
+    );
+  });
+
   it('gets other pods only if its settings change, not with each design', () => {
     const manifest = (design: Topology): string =>
       /quorate\/settings: (\S+)/.exec(
