@@ -2,6 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { buildBundle } from '../../src/bundle/bundle.ts';
+import { fileAt } from '../../src/bundle/files.ts';
+import { firewallUnitPath } from '../../src/bundle/firewall.ts';
 import { planChange } from '../../src/change/make-plan.ts';
 import { planBundle } from '../../src/change/output/plan-bundle.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
@@ -120,43 +123,71 @@ const password = ' authentication {\n  auth_type PASS\n  auth_pass 1111\n }\n';
 const unicastPair = (peers: string, globals = '', lines = ''): string =>
   `global_defs {\n ${globals}\n}\n${keepalived(` unicast_peer {\n${peers} }\n${lines}`)}`;
 
-describeWith(['namespaces', 'haproxy', 'keepalived', 'curl', 'openssl'], 'a new peer', () => {
-  const [pair, three] = [2, 3].map((count) =>
-    withAddressesByName(
-      topology().stacked(1).loadBalancers(count).vip('10.0.0.100', { unicast: true }).build(),
-    ),
-  );
-  const [old, added] = ['  10.0.0.12\n', '  10.0.0.13\n  10.0.0.12\n'];
-  const config = 'root/etc/keepalived/keepalived.conf';
+describeWith(
+  ['namespaces', 'haproxy', 'keepalived', 'curl', 'openssl', 'nft'],
+  'a new peer',
+  () => {
+    const [pair, three] = [2, 3].map((count) =>
+      withAddressesByName(
+        topology().stacked(1).loadBalancers(count).vip('10.0.0.100', { unicast: true }).build(),
+      ),
+    );
+    const [old, added] = ['  10.0.0.12\n', '  10.0.0.13\n  10.0.0.12\n'];
+    const config = 'root/etc/keepalived/keepalived.conf';
 
-  it.each([
-    ['vrrp_garp_interval 0', ''],
-    ['lvs_id lb', ''],
-    ['', ' state MASTER\n nopreempt\n'],
-    ['vrrp_strict', password],
-  ])('passes with the old remarks on %j %j, but not with a new one', async (globals, lines) => {
-    const { results, said } = await handwrittenHost(three!, pair).run(
-      {
-        [config]: unicastPair(old, globals, lines),
-        broken: unicastPair(added, globals, ` priorty 90\n${lines}`),
-        right: `\n${unicastPair(added, globals, lines)}`,
-      },
-      `keepalived -t 2>/dev/null || echo remarks
+    it('is not shut out by a backup of the firewall rules, which a rollback restores', async () => {
+      const rules = '/etc/nftables.d/k8s-ha-lb.nft';
+      const { files } = buildBundle(pair!, { language: 'en' });
+      const installed = (file: string) => fileAt(`hosts/lb-1${file}`, files)!.content;
+      const { results, said } = await handwrittenHost(three!, pair).run(
+        {
+          [config]: unicastPair(added),
+          [`root${firewallUnitPath}`]: installed(firewallUnitPath),
+          [`root${rules}`]: installed(rules),
+          [`root${rules}.bak-20260101000000`]: installed(rules),
+          before: unicastPair(old),
+        },
+        `attempt
+      echo 'include "/etc/nftables.d/*"' | nft -f - && nft list ruleset | grep -o 10.0.0.13
+      ls /etc/nftables.d
+      cat before >/etc/keepalived/keepalived.conf; attempt --undo
+      cmp ${rules} /var/backups/quorate/k8s-ha-lb.nft.bak-20260101000000 && echo restored`,
+      );
+      const passed: unknown = expect.stringMatching(/^0/);
+      expect({ results, said }).toMatchObject({
+        results: [passed, '10.0.0.13', 'k8s-ha-lb.nft', passed, 'restored'],
+      });
+    });
+
+    it.each([
+      ['vrrp_garp_interval 0', ''],
+      ['lvs_id lb', ''],
+      ['', ' state MASTER\n nopreempt\n'],
+      ['vrrp_strict', password],
+    ])('passes with the old remarks on %j %j, but not with a new one', async (globals, lines) => {
+      const { results, said } = await handwrittenHost(three!, pair).run(
+        {
+          [config]: unicastPair(old, globals, lines),
+          broken: unicastPair(added, globals, ` priorty 90\n${lines}`),
+          right: `\n${unicastPair(added, globals, lines)}`,
+        },
+        `keepalived -t 2>/dev/null || echo remarks
       attempt --save-remarks
       for each in broken right; do
         cat $each >/etc/keepalived/keepalived.conf; attempt --save-remarks; attempt --edits
       done`,
-    );
-    expect({ results, said }).toMatchObject({ results: ['remarks', '0', '0', '1', '0', '0'] });
-    expect(said).toMatch(/new remarks since step 1:\n.*priorty'\ncorrect the config/);
-  });
+      );
+      expect({ results, said }).toMatchObject({ results: ['remarks', '0', '0', '1', '0', '0'] });
+      expect(said).toMatch(/new remarks since step 1:\n.*priorty'\ncorrect the config/);
+    });
 
-  it('shows all remarks and asks, if no record has the old ones', async () => {
-    const { results, said } = await handwrittenHost(three!, pair).run(
-      { [config]: unicastPair(added, 'lvs_id lb') },
-      'attempt --edits; accept; attempt --edits',
-    );
-    expect({ results, said }).toMatchObject({ results: ['1', '0'] });
-    expect(said).toMatch(/no record says which are old:\n.*lvs_id/);
-  });
-});
+    it('shows all remarks and asks, if no record has the old ones', async () => {
+      const { results, said } = await handwrittenHost(three!, pair).run(
+        { [config]: unicastPair(added, 'lvs_id lb') },
+        'attempt --edits; accept; attempt --edits',
+      );
+      expect({ results, said }).toMatchObject({ results: ['1', '0'] });
+      expect(said).toMatch(/no record says which are old:\n.*lvs_id/);
+    });
+  },
+);

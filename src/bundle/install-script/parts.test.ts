@@ -12,7 +12,9 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 function runShell(lines: readonly string[]) {
-  const script = [installFunctions.replaceAll('/etc/', `${folder}/`), ...lines].join('\n');
+  const script = [installFunctions.replaceAll(/\/(?:etc|var)\//g, `${folder}/`), ...lines].join(
+    '\n',
+  );
   return spawnSync('sh', ['-c', script], { encoding: 'utf8', cwd: folder });
 }
 
@@ -45,6 +47,16 @@ it('shows in a dry run what it would replace, but no secrets', () => {
   expect(stdout).toContain('-frontend ingress\n');
   expect(stdout).toContain(`would install ${today}/server.key`);
   expect(stdout).not.toMatch(/s3cret|PRIVATE/);
+});
+
+it('keeps replaced firewall rules outside the folder that nftables may load', () => {
+  const { stdout } = runShell([
+    'mkdir nftables.d; staged=$PWD/nftables.d/k8s-ha-lb.nft pending=pending stamp=1',
+    'echo old >"$staged"; echo new >"$staged.new"',
+    'replace_staged_files >/dev/null',
+    'grep -r . nftables.d backups',
+  ]);
+  expect(stdout).toBe('nftables.d/k8s-ha-lb.nft:new\nbackups/quorate/k8s-ha-lb.nft.bak-1:old\n');
 });
 
 const ofBundle = 'bin_dir = /opt/cni/bin\nSystemdCgroup = true\n';

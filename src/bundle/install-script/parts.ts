@@ -1,5 +1,7 @@
 import { defineFunction, shellComments } from '../../format/shell.ts';
+import { firewallFolder } from '../firewall.ts';
 import { hostNeeds } from '../host-requirements.ts';
+import { replacedFilesFolder } from '../shell/remote.ts';
 
 /** This file has the shell functions that every host's `install.sh` calls, as lines of POSIX sh. */
 
@@ -149,6 +151,18 @@ const commit = defineFunction('replace_staged_files', [
   '    fi',
   '    if [ -e "$path" ]; then cp -p "$path" "$path.bak-$stamp"; fi',
   '    mv "$path.new" "$path"',
+  'done',
+  ...shellComments(
+    `With include "${firewallFolder}/*", nftables would load a backup after the new rules.`,
+  ),
+  'for path in $staged; do',
+  `    case $path in ${firewallFolder}/*) ;; *) continue ;; esac`,
+  '    for backup in "$path".bak-*; do',
+  '        [ -e "$backup" ] || continue',
+  `        mkdir -p ${replacedFilesFolder}`,
+  `        mv "$backup" ${replacedFilesFolder}/`,
+  `        say "moved $backup to ${replacedFilesFolder}"`,
+  '    done',
   'done',
 ]);
 
