@@ -292,6 +292,8 @@ do_reset() {
     tell resetKeeps
     confirm_cluster
     must "./on --each --together --input $doomed \"cluster=\$cluster\" \"vips=\$vips\" 'export cluster vips; sh -s' <runner/reset-host.sh"
+    unchanged=$(sed -n 's/broken markers in //p' "$log")
+    [ -z "$unchanged" ] || { tell resetNames; say "$unchanged" | indent; }
     # The marks go last, so that an interrupted reset can be repeated.
     must "./on --together $doomed 'rm -rf /etc/quorate'"
     rm -f kubeconfig "$logs"/*.shown

@@ -5,6 +5,9 @@ set -eu
 is_exported() { grep -qs '^[#!] Made by Quorate' "$1"; }
 # stop_unit UNIT FILE: only if a bundle has set it up.
 stop_unit() { ! is_exported "$2" || systemctl disable --now "$1"; }
+has_paired_markers() {
+    awk '/^# BEGIN quorate$/ && open++ || /^# END quorate$/ && !open-- { broken = 1 } END { exit broken || open }' "$1"
+}
 
 reset() {
     [ "$(cat /etc/quorate/cluster)" = "$cluster" ] || { echo "this host does not have the mark of $cluster"; exit 1; }
@@ -36,7 +39,9 @@ reset() {
         [ ! -f "$file" ] || ! is_exported "$file" || rm "$file"
     done
     for file in /etc/hosts /etc/cloud/templates/hosts.*.tmpl; do
-        grep -qs '^# END quorate$' "$file" || continue
+        [ -e "$file" ] || continue
+        has_paired_markers "$file" || { echo "broken markers in $file"; continue; }
+        grep -q '^# END quorate$' "$file" || continue
         rest=$(sed '/^# BEGIN quorate$/,/^# END quorate$/d' "$file")
         printf '%s\n' "$rest" >"$file"
     done

@@ -241,6 +241,25 @@ it.each([false, true])('resets the hosts, and installs again (external etcd: %s)
   expect(expectExitStatus(0, hosts.setup())).toContain('master-1 creates the cluster');
 });
 
+it('finishes a reset, and names each hosts file that it leaves because of its markers', () => {
+  const hosts = installedHosts(shopDesign(2, 1, false));
+  const [begin, end, own] = ['# BEGIN quorate\n', '# END quorate\n', '192.0.2.1 database\n'];
+  const broken = Object.entries({
+    'master-1': end + begin + own,
+    'master-2': begin + own + begin + end,
+    'lb-1': begin + own,
+  });
+  for (const [name, text] of broken) hosts.happen(`${name}/etc/hosts`, text);
+  hosts.happen('worker-1/etc/hosts', `${begin}10.0.0.9 api\n${end}${own}`);
+  const said = expectExitStatus(0, hosts.setup(['--reset'], named));
+  for (const [name, text] of broken) {
+    expect(hosts.read(`${name}/etc/hosts`)).toBe(text);
+    expect(hosts.read(`${name}/etc/quorate/cluster`)).toBeUndefined();
+    expect(said).toMatch(new RegExp(`are unchanged[^]*${name}: \\S*/etc/hosts\n`));
+  }
+  expect(hosts.read('worker-1/etc/hosts')).toBe(own);
+});
+
 it('shows the name of the design and the address of the API before it asks for the name', () => {
   const name = `Ann's $(staging)`;
   const hosts = installedHosts(

@@ -159,6 +159,8 @@ const setup = localizedTexts({
   resetFiles: '{hosts}: the config files of the bundle, and the mark',
   resetKeeps:
     'The file kubeconfig is deleted, and snapshots move to /var/backups/etcd-before-reset. Packages, containerd’s config and the openings in firewalld or ufw stay. Swap stays off.',
+  resetNames:
+    'These files are unchanged, because their lines “# BEGIN quorate” and “# END quorate” do not pair up. Remove the cluster’s names and these markers by hand:',
   resetDone: 'The hosts are bare. The network rules of Kubernetes stay until they reboot.',
   nothingToAdopt: 'No host has the files of a bundle. Nothing was changed.',
   adoptIncomplete:
