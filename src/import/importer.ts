@@ -55,7 +55,7 @@ export interface ImportedDesign {
   readonly listNotes?: readonly Message[];
   /** The lists of hosts that were read. */
   readonly lists?: readonly TypedList[];
-  /** The notes on guessed roles and on the edits of a Mermaid text, which even a short report shows. */
+  /** The notes that even a short report shows, such as those on guessed roles. */
   readonly guesses?: readonly Message[];
   readonly disagreements?: readonly Disagreement[];
   /** Texts of the diagram that the topology cannot express. */
