@@ -18,6 +18,7 @@ const usualNotes = [
   'failure-domain/low-goal',
   'lb/external-devices',
   'lb/outside-clients',
+  'security/cert-renewal',
 ];
 
 function countProblems(design: Topology): ReadonlyMap<string, number> {
