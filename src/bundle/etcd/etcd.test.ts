@@ -179,6 +179,13 @@ describe('gen-certs.sh', () => {
     );
   });
 
+  it('spreads the restart of kube-apiserver over readable lines', () => {
+    const readme = fileOf(withExternalEtcd().build(), 'pki/README.md') ?? '';
+    const [block = ''] = /^cmp etc\/kubernetes[^`]+/m.exec(readme) ?? [];
+    expect(block).toContain('crictl ps');
+    expect(block.split('\n').filter((line) => line.length > 100)).toEqual([]);
+  });
+
   it('does not exist for stacked etcd, because kubeadm creates certificates', () => {
     expect(fileOf(topology().stacked(3).build(), 'pki/gen-certs.sh')).toBeUndefined();
   });

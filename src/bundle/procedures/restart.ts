@@ -48,6 +48,22 @@ export function restartApiServer(
   return `if ${stop}; then ${startMaster} && ${waitForLocalApi(port)}; else ${startMaster}; false; fi`;
 }
 
+/** {@link restartApiServer} on several lines, for a reader who types it on the master. */
+export function restartApiServerLines(master: SiteHost, port: number): string[] {
+  return [
+    'if',
+    `  ${stopApiServer(master).replaceAll(' && ', ' &&\n  ').replaceAll(' || ', ' ||\n    ')} &&`,
+    `  ${apiServerHasEnded.replace('; do ', '; do\n    ').replace('; done', '\n  done')}`,
+    'then',
+    `  ${startMaster} &&`,
+    `  ${waitForLocalApi(port)}`,
+    'else',
+    `  ${startMaster}`,
+    '  false',
+    'fi',
+  ];
+}
+
 /** Restarts one kube-apiserver after the other, like {@link restartApiServer}. */
 export function restartApiServers(
   masters: readonly SiteHost[],
