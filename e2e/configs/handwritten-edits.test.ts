@@ -149,13 +149,13 @@ describeWith(
         },
         `attempt
       echo 'include "/etc/nftables.d/*"' | nft -f - && nft list ruleset | grep -o 10.0.0.13
-      ls /etc/nftables.d
+      ls /etc/nftables.d; ls /var/backups/quorate | wc -l
       cat before >/etc/keepalived/keepalived.conf; attempt --undo
       cmp ${rules} /var/backups/quorate/k8s-ha-lb.nft.bak-20260101000000 && echo restored`,
       );
       const passed: unknown = expect.stringMatching(/^0/);
       expect({ results, said }).toMatchObject({
-        results: [passed, '10.0.0.13', 'k8s-ha-lb.nft', passed, 'restored'],
+        results: [passed, '10.0.0.13', 'k8s-ha-lb.nft', '1', passed, 'restored'],
       });
     });
 

@@ -68,7 +68,7 @@ export function hostsForPlan(from: Topology, to: Topology, origin: HostOrigin) {
   const read = (host: string, file: string): string =>
     fs.readFileSync(path.join(root, host, file), 'utf8');
   const localise = (host: string, text: string): string =>
-    text.replaceAll(/\/(?:etc|usr\/local|run)\//g, `${root}/${host}$&`);
+    text.replaceAll(/\/(?:etc|usr\/local|run|var\/backups)\//g, `${root}/${host}$&`);
 
   for (const name of names) {
     for (const file of ['etc/hosts', 'run/.keep', 'running/sshd', 'enabled/sshd', 'touched'])

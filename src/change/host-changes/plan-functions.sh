@@ -51,7 +51,7 @@ save_files() {
             mkdir -p "$saved${path%/*}"
             cp -p "$path" "$saved$path"
         fi
-        printf '%s\n' "$path".bak-* >>"$saved/backups"
+        printf '%s\n' "$path".bak-* "/var/backups/quorate/${path##*/}".bak-* >>"$saved/backups"
         echo "$path" >>"$saved/paths"
     done
 }
@@ -59,11 +59,12 @@ save_service() {
     if ! is_recording || grep -q "^$1 " "$saved/services"; then return 0; fi
     echo "$1 $(is_running "$1" && echo running || echo stopped) $(is_enabled "$1" && echo enabled || echo disabled)" >>"$saved/services"
 }
-# The record has the old files, so the copies that install.sh has made next to them go.
+# The record has the old files, so the copies that install.sh has made go. Earlier copies stay,
+# and are known by their names, because install.sh moves those of firewall rules.
 drop_backups() {
     while read -r path; do
-        for copy in "$path".bak-??????????????; do
-            [ ! -e "$copy" ] || grep -qxF "$copy" "$saved/backups" || rm "$copy"
+        for copy in "$path".bak-?????????????? "/var/backups/quorate/${path##*/}".bak-??????????????; do
+            [ ! -e "$copy" ] || grep -qF "/${copy##*/}" "$saved/backups" || rm "$copy"
         done
     done <"$saved/paths"
 }
