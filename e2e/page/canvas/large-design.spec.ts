@@ -55,7 +55,7 @@ test('a stack lists its hosts in Hosts, and fails as a whole', async ({ designer
   await canvas.select(stack);
   await expect(designer.inspector.root).toBeVisible();
   expect(await canvas.headOf(stack)).toEqual(spot);
-  await designer.page.mouse.dblclick(spot.x, spot.y);
+  await canvas.root.dblclick({ position: spot });
   await expect(page.locator('[data-cell="name host-w1"]')).toBeInViewport();
   await page.keyboard.press('Escape');
 

@@ -41,7 +41,7 @@ for (const front of ['dns', 'external'] as const) {
       async () => {
         await expect(designer.frontChoice('dns')).toBeFocused();
         await expect(designer.frontChoice('outside')).toContainText(
-          'Removes the hosts fra-lb-01, muc-lb-01',
+          'Turns fra-lb-01, muc-lb-01 into devices',
         );
         await (front === 'dns'
           ? designer.frontChoice(front).click()
