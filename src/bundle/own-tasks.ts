@@ -4,11 +4,13 @@ import { localizedTexts, message, type Message } from '../design/model/message.t
 import { installerGaps, installerGapsOf } from '../design/site/installer-gaps.ts';
 import { heading, listBlock, type BlockPart } from '../report/blocks/block.ts';
 import { joinWithSpaces } from '../report/blocks/inline.ts';
+import type { ReadmeStep } from './readme-step.ts';
 
 const texts = localizedTexts({
   title: 'What you must set up yourself',
   intro:
     'These files do not build the following, so the cluster is not as designed until you do. Quorate has not tested these steps.',
+  stepTitle: 'Set up what these files leave out',
   step: '**Your own task**, which no later step checks:',
 });
 
@@ -23,14 +25,11 @@ export function ownTasks(
 }
 
 /** `ownTasks` as numbered steps, either those before the installer runs or those after it. */
-export function ownTaskSteps(
-  index: TopologyIndex,
-  when: 'before' | 'after',
-): (readonly [Message])[] {
+export function ownTaskSteps(index: TopologyIndex, when: 'before' | 'after'): ReadmeStep[] {
   const gaps = installerGapsOf(index).map(({ gap }) => installerGaps[gap]);
   return ownTasks(index)
     .filter((_, at) => (gaps[at]?.isBeforeInstall ? 'before' : 'after') === when)
-    .map((task) => [joinWithSpaces(texts.step, task)]);
+    .map((task) => ({ title: texts.stepTitle, text: joinWithSpaces(texts.step, task) }));
 }
 
 /** The section with `ownTasks` in every README. A waiver does not remove it. */

@@ -5,6 +5,8 @@ export interface TypedStep {
   /** The hosts on which the block runs. Empty for the reader's computer. */
   readonly hosts: readonly string[];
   readonly block: string | undefined;
+  /** The text between the block and the next heading or step. */
+  readonly outcome: string;
 }
 
 export function readmeSteps(readme: string): TypedStep[] {
@@ -16,14 +18,28 @@ export function readmeSteps(readme: string): TypedStep[] {
       const [title = ''] = step.split('\n', 1);
       const [, place = ''] = /^\d+\. \*\*On ([^*]*)/.exec(title) ?? [];
       const hosts = Array.from(place.matchAll(/`([^`]+)`/g), ([, name = '']) => name);
-      return { title, hosts, block: /^```sh\n(.*?)\n```$/ms.exec(step)?.[1] };
+      const [, block, rest = ''] = /^```sh\n(.*?)\n```$(.*)/ms.exec(step) ?? [];
+      return { title, hosts, block, outcome: rest.replace(/^### .*/ms, '').trim() };
     });
 }
 
-/** The packages in the README's row for the nodes, as apt takes them, such as `kubelet=1.37.3-*`. */
-export function readmeNodePackages(readme: string): string[] {
-  const [, cell = ''] = /^\| Masters and workers \| (.*) \|$/m.exec(readme) ?? [];
-  return cell.split(', ').map((each) => /`(.*)`/.exec(each)?.[1] ?? each.replace(/ (.*)/, '=$1-*'));
+/** The packages in a row of the README's table, as apt takes them, such as `kubelet=1.37.3-*`. */
+export function readmePackages(
+  readme: string,
+  row: 'Masters and workers' | 'Load balancers',
+): string[] {
+  const [, cell] = new RegExp(`^\\| ${row} \\| (.*) \\|$`, 'm').exec(readme) ?? [];
+  return (cell?.toLowerCase().split(', ') ?? []).flatMap((each) => [
+    ...(each.startsWith('nginx') ? ['nginx'] : []),
+    /`(.*?)`/.exec(each)?.[1] ?? each.replace(/ .* or later/, '').replace(/ (.*)/, '=$1-*'),
+  ]);
+}
+
+/** The output that a step quotes as the sign of its success. */
+export function promisedOutput({ outcome }: TypedStep): string[] {
+  const quoted =
+    /(?:should (?:see|see one|end with)|begins? with|report that names) `(.*?)`|^(OK: .*)/gm;
+  return Array.from(outcome.matchAll(quoted), ([, inline, line]) => inline ?? line ?? '');
 }
 
 export const isCopyStep = ({ title }: TypedStep): boolean => title.includes('Copy the files.');

@@ -22,7 +22,11 @@ export const wordings: Readonly<Record<Language, readonly Wording[]>> = {
     { say: 'design', not: ['the drawing', 'a drawing', 'this drawing'] },
     { say: 'firewall rules', not: ['packet filter', 'packet filters'] },
     { say: 'config files', not: ['papers'] },
-    { say: 'VIP', not: ['virtual IP', 'virtual IPs'], except: ['virtual IP address'] },
+    {
+      say: 'VIP',
+      not: ['virtual IP', 'virtual IPs'],
+      except: ['virtual IP address', 'virtual IP (VIP)'],
+    },
     {
       say: 'master',
       not: ['control plane node', 'control plane nodes'],

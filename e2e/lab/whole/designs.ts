@@ -87,6 +87,15 @@ function externalEtcd(): Topology {
   };
 }
 
+function withNginx(topology: Topology): Topology {
+  const components = topology.components.map((each) =>
+    each.kind === 'load-balancer'
+      ? ({ ...each, software: 'nginx', healthCheck: 'tcp' } as const)
+      : each,
+  );
+  return { ...topology, components };
+}
+
 /** The VIP of the pair, on two other hosts. */
 function pairMoved(): Topology {
   const text = JSON.stringify(pair())
@@ -185,6 +194,7 @@ export const wholeDesigns: ReadonlyMap<string, () => Topology> = new Map([
   ['one-balancer', oneBalancer],
   ['address-kept', smallestPair],
   ['external-etcd', externalEtcd],
+  ['nginx-external-etcd', () => withNginx(externalEtcd())],
   ['vip-on-masters', () => small('lb-on-masters', labReleases.newer)],
   ['vip-on-masters-older', () => small('lb-on-masters', labReleases.older)],
   ['node-proxies', () => behind({ kind: 'node-proxy', ...nodeProxy }, /^lb-/)],

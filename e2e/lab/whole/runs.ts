@@ -34,7 +34,7 @@ export const everyWholeRun: readonly WholeRun[] = [
     plays: ['table', 'second-copy', 'stop-haproxy', 'spread', 'zone-cut', 'first-plan'],
   },
   {
-    design: 'external-etcd',
+    design: 'nginx-external-etcd',
     readme: 'ansible',
     plans: [],
     plays: ['table', 'second-copy', 'first-plan'],

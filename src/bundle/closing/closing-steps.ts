@@ -7,7 +7,6 @@ import {
   stepCommands,
   stepText,
   type StepCommands,
-  type StepText,
 } from '../shell/step.ts';
 import { dnsScript, labelScript } from './closing-files.ts';
 
@@ -29,15 +28,11 @@ export interface ClusterAccess {
   readonly runScript: (path: string, words: readonly string[]) => string;
 }
 
-type Items = readonly (StepText | StepCommands)[];
-
 export interface ClosingScope {
   /** The nodes that have joined or moved. By default all nodes. */
   readonly nodes?: readonly SiteHost[];
   /** The nodes that must be Ready first. By default `nodes`. */
   readonly awaited?: readonly SiteHost[] | undefined;
-  /** Installs the pod network, unless the installer or an earlier step has done that. */
-  readonly podNetwork?: Items;
   readonly labelOptions?: readonly string[];
   readonly dnsOptions?: readonly string[];
 }
@@ -48,21 +43,14 @@ export interface ClosingScope {
  */
 export function postInstallSteps(
   access: ClusterAccess,
-  {
-    nodes,
-    awaited = nodes,
-    podNetwork = [],
-    labelOptions = [],
-    dnsOptions = [],
-  }: ClosingScope = {},
-): Record<'run' | 'check', Items> {
+  { nodes, awaited = nodes, labelOptions = [], dnsOptions = [] }: ClosingScope = {},
+) {
   const names = nodes?.map(({ name }) => name) ?? [];
   const selection = awaited?.map(({ name }) => `node/${name}`).join(' ') ?? 'nodes --all';
   const labelNodes = (...options: string[]): string =>
     access.runScript(labelScript, [...options, ...labelOptions, ...names]);
   return {
     run: [
-      ...podNetwork,
       stepText(texts.ready),
       stepCommands(
         retryCommand(access.kubectl(`wait --for=condition=Ready --timeout=10s ${selection}`)),
@@ -80,7 +68,7 @@ export function postInstallSteps(
         access.runScript(dnsScript, ['--check', ...dnsOptions]),
       ),
     ],
-  };
+  } as const;
 }
 
 export function spreadDnsCommands(

@@ -1,8 +1,8 @@
 import { localizedTexts, message, type Localized } from '../../design/model/message.ts';
 import { secretsOfDesign } from '../../design/model/secrets/secrets.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { type BlockPart } from '../../report/blocks/block.ts';
-import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
+import { listBlock, type BlockPart } from '../../report/blocks/block.ts';
+import { joinSentences, inlineCode } from '../../report/blocks/inline.ts';
 import { firstStartFile, rancherFolder } from '../distribution-configs/rancher.ts';
 import { etcdEnvPath } from '../etcd/etcd.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
@@ -14,11 +14,13 @@ import { hostsWithFiles } from './copy-steps.ts';
 import { externalMembersWithFiles } from './external-etcd-steps.ts';
 
 const texts = localizedTexts({
-  folders: '`hosts/NAME/etc/` is that host’s `/etc/`, and so on.',
-  noSecret: 'They hold no secret.',
+  folders:
+    'Each host has a folder in `hosts/` that mirrors its file system. For example, {source} becomes {path} on {host}.',
+  final: 'The files already contain your names and addresses, so you do not need to edit them.',
+  noSecret: 'They contain no secrets.',
+  draft: 'The files are not ready until you have entered the missing values and exported again.',
   hasSecret: 'The design seems to contain a secret, so do not pass these files on.',
-  final: 'No step edits them.',
-  edited: '**The following files are an exception, because a step edits them.**',
+  edited: '**A step changes the following files on their hosts:**',
   password: '{file} on {hosts} gets the VRRP password. Do not copy this file again.',
   learner: '{file} on {hosts} gets the values of a learner. Do not copy this file again.',
   firstStart:
@@ -32,7 +34,8 @@ export function describeHostFolders(
 ): BlockPart {
   const hasSecret = secretsOfDesign(withoutPasswords(context.source)).length > 0;
   const all = hostsWithFiles(context, written);
-  if (all.length === 0) return hasSecret && texts.hasSecret;
+  const [first] = all;
+  if (first === undefined) return hasSecret && texts.hasSecret;
   const { installer } = context.index.topology.cluster;
   const describeEdit = (text: Localized, path: string, hosts: readonly SiteHost[]) =>
     hosts.length === 0
@@ -62,10 +65,20 @@ export function describeHostFolders(
         )
       : []),
   ];
-  return joinWithSpaces(
-    texts.folders,
-    hasSecret ? texts.hasSecret : texts.noSecret,
-    edits.length === 0 ? texts.final : texts.edited,
-    ...edits,
+  const paths = [...hostFilesByPath(first, written).keys()].filter((each) =>
+    each.startsWith('/etc/'),
   );
+  const [example = '/etc'] = paths.toSorted();
+  return [
+    joinSentences(
+      message(texts.folders, {
+        source: inlineCode(first.folder + example),
+        path: inlineCode(example),
+        host: inlineCode(first.name),
+      }),
+      context.chosen.length > 0 ? texts.draft : texts.final,
+      hasSecret ? texts.hasSecret : texts.noSecret,
+    ),
+    edits.length > 0 && [texts.edited, listBlock(edits)],
+  ];
 }

@@ -7,7 +7,7 @@ import {
   printRancherKubeconfig,
   rancherStartLines,
 } from '../distribution-configs/rancher-commands.ts';
-import { rancherHostAdvice } from '../distribution-configs/rancher-steps.ts';
+import { rancherHostStep } from '../distribution-configs/rancher-steps.ts';
 import {
   firstStartFile,
   rancherFolder,
@@ -20,26 +20,31 @@ import type { BundleFile } from '../exporter.ts';
 import { canCopy, copyScriptCall } from './copy-steps.ts';
 import { finishClusterSteps } from './finish-steps.ts';
 import {
+  type NumberOf,
+  onComputer,
   sshToHost,
   stepOnComputer,
   stepsOnHosts,
-  withStepNotes,
   type ConfigStep,
-  type NodeSteps,
 } from './placed-steps.ts';
 import { endpointCheckSteps } from './endpoint-checks.ts';
+import { closingTexts } from '../closing/readme-texts.ts';
+import type { Instruction } from '../readme-step.ts';
+import { rancherStartOutcome, rancherTexts } from '../distribution-configs/rancher-texts.ts';
 
 const texts = localizedTexts({
   tokens:
-    'Make two tokens, and give them to the nodes. Keep `private/token` with your backups, because no snapshot can be restored without it.',
+    'Create the tokens with which servers and workers join, and copy them to the nodes. Keep `private/token` with your backups, because no snapshot can be restored without it.',
+  copied: 'The script should list each node with its tokens, and end without an error.',
   otherToken:
-    'If a token differs, the node already has another one. Put your earlier `private/` into this folder.',
+    'If the script says that a token differs, the node already has one from an earlier run. Put that run’s `private/` into this folder, and repeat this step.',
   firstStart: 'Give the first server the config that creates a cluster.',
-  found: 'Start the new cluster.',
-  servers: 'Join as a server, one host at a time.',
+  found: 'Download and run the installer, which starts the new cluster.',
+  servers:
+    'Join the other servers, **one at a time**. The commands wait up to ten minutes until the cluster responds, and then run the installer.',
   rejoin:
     'Give the first server its usual config, so that it cannot start a second cluster. This needs no restart.',
-  workers: 'Join as a worker.',
+  workers: 'Join the workers. They can all join at once.',
 });
 
 /** The steps from hosts with their files to a cluster of k3s or RKE2. */
@@ -47,7 +52,8 @@ export function plainRancherSteps(
   id: RancherId,
   nodes: ClusterNodes,
   written: readonly BundleFile[],
-): NodeSteps {
+  numberOf: NumberOf,
+): ConfigStep[] {
   const { founder, servers, workers, masters } = nodes;
   const config = `${rancherFolder(id)}/config.yaml`;
   const sendFile = (at: SiteHost, source: string, target: string): string =>
@@ -55,26 +61,49 @@ export function plainRancherSteps(
   const startLines = (mode: RancherMode, joinUrl?: string) => () =>
     rancherStartLines(id, nodes, { mode, joinUrl, folder: '/root' });
   const [, ...others] = servers;
-  const swapConfig = (text: ConfigStep[0], source: string): ConfigStep[] =>
+  const swapConfig = (instruction: Instruction, source: string): ConfigStep[] =>
     serverJoinUrl(nodes, founder) === undefined
       ? []
-      : [stepOnComputer(text, sendFile(founder, `${founder.folder}${source}`, config))];
-  const [title] = stepOnComputer(texts.tokens);
-  const tokens = [title, ...makeRancherTokens, copyScriptCall('--keys')] as const;
-  const install: ConfigStep[] = [
-    [rancherHostAdvice(id, nodes)],
-    ...withStepNotes({ ifFails: texts.otherToken }, canCopy(written) ? [tokens] : []),
-    ...endpointCheckSteps(nodes, founder),
-    ...swapConfig(texts.firstStart, `/${firstStartFile}`),
-    ...stepsOnHosts([founder], texts.found, startLines('server')),
+      : [
+          stepOnComputer(
+            { ...instruction, expected: rancherTexts.noError, ifFails: rancherTexts.noLogin },
+            sendFile(founder, `${founder.folder}${source}`, config),
+          ),
+        ];
+  const tokens: ConfigStep = {
+    title: rancherTexts.prepareTitle,
+    text: onComputer(texts.tokens),
+    commands: [...makeRancherTokens, copyScriptCall('--keys')],
+    expected: texts.copied,
+    ifFails: texts.otherToken,
+  };
+  const { createTitle, joinTitle } = closingTexts;
+  const server = rancherStartOutcome(id, 'server');
+  return [
+    rancherHostStep(id, nodes),
+    ...(canCopy(written) ? [tokens] : []),
+    ...endpointCheckSteps(nodes, founder, numberOf),
+    ...swapConfig({ title: createTitle, text: texts.firstStart }, `/${firstStartFile}`),
+    ...stepsOnHosts(
+      [founder],
+      { id: 'init', title: createTitle, text: texts.found, ...server },
+      startLines('server'),
+    ),
     ...stepsOnHosts(
       others,
-      texts.servers,
+      { title: joinTitle, text: texts.servers, ...server },
       startLines('server', others[0] && serverJoinUrl(nodes, others[0])),
     ),
-    ...swapConfig(texts.rejoin, config),
-    ...stepsOnHosts(workers, texts.workers, startLines('agent', registrationUrl(nodes))),
+    ...swapConfig({ text: texts.rejoin }, config),
+    ...stepsOnHosts(
+      workers,
+      { id: 'workers', title: joinTitle, text: texts.workers, ...rancherStartOutcome(id, 'agent') },
+      startLines('agent', registrationUrl(nodes)),
+    ),
+    ...finishClusterSteps(
+      nodes,
+      sshToHost(masters[0], printRancherKubeconfig(id, nodes)),
+      numberOf,
+    ),
   ];
-  const printKubeconfig = sshToHost(masters[0], printRancherKubeconfig(id, nodes));
-  return { install, finish: finishClusterSteps(nodes, printKubeconfig) };
 }

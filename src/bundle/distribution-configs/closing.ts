@@ -3,25 +3,31 @@ import {
   type DistributionId,
   type InventoryId,
 } from '../../design/model/control-plane/installer.ts';
-import { localizedTexts } from '../../design/model/message.ts';
+import { message, localizedTexts } from '../../design/model/message.ts';
 import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
-import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
 import { postInstallSteps, clusterAccess } from '../closing/closing-steps.ts';
 import { chartRegistryTask, pluginCharts } from '../pod-network/charts.ts';
 import { cniManifestCommand } from '../pod-network/pod-network.ts';
-import { onHost, retryCommand } from '../shell/remote.ts';
-import { stepCommands, stepText, type StepCommands, type StepText } from '../shell/step.ts';
-import type { ReadmeStep } from './distribution.ts';
+import { chainCommands, onHost, retryCommand } from '../shell/remote.ts';
 import { orderedNetworks, type AddressedHost, type ClusterNodes } from './nodes.ts';
+import type { ReadmeStep } from '../readme-step.ts';
+import { closingTexts } from '../closing/readme-texts.ts';
 
 const texts = localizedTexts({
   helmOnHost:
     'Install Helm on {host}, and check that {plugin} {version} supports your Kubernetes version. Then install the pod network.',
   helmHere:
     'Install Helm on your computer, and check that {plugin} {version} supports your Kubernetes version. Then install the pod network.',
-  check: 'Check the result.',
-  own: 'Install your network plugin now, with the pod CIDR {pods}. No node is Ready without a plugin.',
+  ready:
+    'kubectl should list every node. Errors are normal while the nodes start, and the command tries again.',
+  labelled: 'kubectl should list each node that gets a new label.',
+  otherLabel: 'If a node keeps another label, the script tells you what to check.',
+  checkTitle: 'Check the result',
+  check: 'Compare the labels and the CoreDNS pods with the design. The commands change nothing.',
+  differs:
+    'If a label is wrong, or the pods share a node or a zone, repeat the previous two steps.',
 });
 
 /**
@@ -59,31 +65,38 @@ export function postInstallReadmeSteps(
   shell = onOwnComputer,
 ): ReadmeStep[] {
   const { run, check } = postInstallSteps(clusterAccess(shell.variables, shell.through), {
-    podNetwork: hasInventory(id) ? [] : installPodNetworkItems(id, nodes, shell),
     // k3s, RKE2 and k0s keep their own scheduling rules for CoreDNS, because they restore them, and
     // on RKE2 and k0s a patch could block a rollout.
     dnsOptions: id === 'talos' || hasInventory(id) ? [] : ['--keep-rules'],
   });
+  const [waitText, wait, labelText, label, spreadText, spread] = run;
+  const [, notSpread, compare] = check;
   return [
-    ...run.flatMap((item, at): ReadmeStep[] =>
-      'text' in item ? [[item.text, ...commandsOf(run[at + 1])]] : [],
-    ),
-    [
-      joinWithSpaces(texts.check, ...check.flatMap((item) => ('text' in item ? item.text : []))),
-      ...check.flatMap(commandsOf),
-    ],
+    ...(hasInventory(id) ? [] : installPluginSteps(id, nodes, shell)),
+    {
+      title: closingTexts.spreadTitle,
+      ...waitText,
+      ...wait,
+      expected: texts.ready,
+      ifFails: closingTexts.notReady,
+    },
+    { ...labelText, ...label, expected: texts.labelled, ifFails: texts.otherLabel },
+    { ...spreadText, ...spread, expected: closingTexts.dnsNodes, ifFails: notSpread.text },
+    {
+      title: texts.checkTitle,
+      text: texts.check,
+      commands: compare.commands,
+      expected: closingTexts.dnsNodes,
+      ifFails: texts.differs,
+    },
   ];
 }
 
-function commandsOf(item: StepText | StepCommands | undefined): readonly string[] {
-  return item !== undefined && 'commands' in item ? item.commands : [];
-}
-
-function installPodNetworkItems(
+function installPluginSteps(
   id: DistributionId,
   { cluster }: ClusterNodes,
   { variables, through, loadProxy = [] }: AdminShell,
-): (StepText | StepCommands)[] {
+): ReadmeStep[] {
   const { kind } = networkPluginOf(cluster);
   if (kind === 'built-in') return [];
   const { kubectl } = clusterAccess(variables, through);
@@ -91,34 +104,42 @@ function installPodNetworkItems(
   if (kind !== 'cilium' && kind !== 'calico') {
     const pods = orderedNetworks(cluster, 'podSubnets').map((each) => inlineCode(each));
     const manifest = cniManifestCommand(cluster);
+    const step = {
+      title: closingTexts.pluginTitle,
+      text: message(closingTexts.ownPlugin, { pods }),
+    };
+    if (manifest === undefined) return [step];
+    const commands = chainCommands([waitForApi, `${manifest} | ${kubectl('apply -f -')}`]);
     return [
-      stepText(texts.own, { pods }),
-      ...(manifest === undefined
-        ? []
-        : [stepCommands(waitForApi, `${manifest} | ${kubectl('apply -f -')}`)]),
+      { ...step, commands, expected: closingTexts.created, ifFails: closingTexts.noManifest },
     ];
   }
   const { install, path, preparation } = pluginCharts[kind];
   const helm = [...loadProxy, install(variables)].join(' && ');
   const data = { plugin: networkPlugins[kind].name, version: pluginChartVersions[kind] };
   return [
-    ...(preparation === undefined || id === 'talos' ? [] : [stepText(preparation)]),
-    ...chartRegistryTask(cluster, pluginCharts[kind]).map((text) => ({ text })),
-    through === undefined
-      ? stepText(texts.helmHere, data)
-      : stepText(texts.helmOnHost, { ...data, host: inlineCode(through.name) }),
-    stepCommands(
-      waitForApi,
-      `${through === undefined ? helm : onHost(through, helm)} <${path}`,
-      // Labels Calico's namespace as privileged, because Talos refuses host-network pods outside
-      // kube-system.
-      ...(id === 'talos' && kind === 'calico'
-        ? [
-            kubectl(
-              'label --overwrite namespace tigera-operator pod-security.kubernetes.io/enforce=privileged',
-            ),
-          ]
-        : []),
-    ),
+    {
+      title: closingTexts.pluginTitle,
+      text:
+        through === undefined
+          ? message(texts.helmHere, data)
+          : message(texts.helmOnHost, { ...data, host: inlineCode(through.name) }),
+      caution: [id !== 'talos' && preparation, chartRegistryTask(cluster, pluginCharts[kind])],
+      commands: chainCommands([
+        waitForApi,
+        `${through === undefined ? helm : onHost(through, helm)} <${path}`,
+        // Labels Calico's namespace as privileged, because Talos refuses host-network pods outside
+        // kube-system.
+        ...(id === 'talos' && kind === 'calico'
+          ? [
+              kubectl(
+                'label --overwrite namespace tigera-operator pod-security.kubernetes.io/enforce=privileged',
+              ),
+            ]
+          : []),
+      ]),
+      expected: closingTexts.deployed,
+      ifFails: closingTexts.noChart,
+    },
   ];
 }

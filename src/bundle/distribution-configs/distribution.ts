@@ -1,17 +1,8 @@
-import { numberedGroup, shellBlock, type BlockPart } from '../../report/blocks/block.ts';
 import type { Inline } from '../../report/blocks/inline.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { BundleFile } from '../exporter.ts';
 import type { ClusterNodes } from './nodes.ts';
-
-/** One step of a README: its instruction, followed by its shell commands. */
-export type ReadmeStep = readonly [text: Inline, ...commands: string[]];
-
-export function numberedReadmeSteps(steps: readonly ReadmeStep[], first = 1): BlockPart {
-  return steps.map(([text, ...commands], at) =>
-    numberedGroup(first + at, text, commands.length > 0 && shellBlock(commands)),
-  );
-}
+import type { ReadmeStep } from '../readme-step.ts';
 
 /** What the README says about one installer. */
 export interface InstallerGuide {
@@ -21,7 +12,7 @@ export interface InstallerGuide {
 
 export interface DistributionGuide extends InstallerGuide {
   /** How the first master is replaced while the others have the quorum. */
-  readonly replacement: ReadmeStep;
+  readonly replacement: readonly [text: Inline, ...commands: string[]];
   /** Steps that recover the cluster after etcd has lost its quorum. */
   readonly quorumSteps?: readonly ReadmeStep[] | undefined;
 }

@@ -1,9 +1,17 @@
-import { joinWithSpaces, type Inline } from '../../report/blocks/inline.ts';
+import { joinSentences, joinWithSpaces, type Inline } from '../../report/blocks/inline.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
 import { fileAt } from '../files.ts';
 import { hostChecksPath } from '../host-checks.ts';
 import { describeLogin } from '../runbook/on-script.ts';
-import type { ReadmeStep } from './distribution.ts';
+import type { ReadmeStep } from '../readme-step.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+
+const texts = localizedTexts({
+  title: 'Check the hosts',
+  check: 'In this folder, check that the hosts meet the requirements. The script changes nothing.',
+  expected: 'You should see `ready` for each host.',
+  ifFails: 'Otherwise, the script names each problem. Fix them, and run it again.',
+});
 
 /** The README step that runs `checks/hosts.sh`. Empty if the bundle lacks that script. */
 export function hostCheckSteps(
@@ -11,8 +19,9 @@ export function hostCheckSteps(
   written: readonly BundleFile[],
 ): ReadmeStep[] {
   if (fileAt(hostChecksPath, written) === undefined) return [];
-  const check = { en: 'Check the hosts from this folder, and go on when each is “ready”.' };
-  return [[joinWithSpaces(check, describeLoginFor(context)), `sh ${hostChecksPath}`]];
+  const { check, ...notes } = texts;
+  const text = joinSentences(check, describeLoginFor(context));
+  return [{ ...notes, text, commands: [`sh ${hostChecksPath}`] }];
 }
 
 function describeLoginFor({ site, index }: ExportContext): Inline {

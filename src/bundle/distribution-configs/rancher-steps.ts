@@ -1,8 +1,8 @@
 import { installers } from '../../design/model/control-plane/installer.ts';
-import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
 import { sh } from '../../format/shell.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
-import type { DistributionGuide, ReadmeStep } from './distribution.ts';
+import type { DistributionGuide } from './distribution.ts';
 import { orderedNetworks, type ClusterNodes } from './nodes.ts';
 import {
   firstStartFile,
@@ -23,6 +23,9 @@ import {
 } from './rancher-commands.ts';
 import { rancherRecoverySteps } from './rancher-quorum.ts';
 import { postInstallReadmeSteps } from './closing.ts';
+import type { ReadmeStep } from '../readme-step.ts';
+import { closingTexts } from '../closing/readme-texts.ts';
+import { rancherStartOutcome, rancherTexts } from './rancher-texts.ts';
 
 const texts = localizedTexts({
   tokens:
@@ -44,6 +47,12 @@ const texts = localizedTexts({
     'To add a worker later, export the new design into this folder, which has your `private/`. Of each step, run only the commands that concern the new host. Then label the nodes again. For a new master, `quorate plan` lists the steps.',
   snapshots:
     'Each host with etcd saves a snapshot in {folder} twice a day, and keeps five. Copy them to another location regularly.',
+  hasTokens:
+    'The folder `private` should now contain `token` and `agent-token`. Existing tokens are kept.',
+  noOpenssl: 'If `openssl` is missing, install it, and repeat this step.',
+  wasNode:
+    'If a host has been a node before, check that its address in the design is right, and that no cluster still needs the host. Then reinstall it.',
+  listed: '`kubectl --kubeconfig private/kubeconfig get nodes` should now list your nodes.',
 });
 
 export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGuide {
@@ -58,40 +67,61 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
   const [, ...others] = servers;
   const joinAt = others[0] && serverJoinUrl(nodes, others[0]);
   const steps: readonly (ReadmeStep | false)[] = [
-    [texts.tokens, ...makeRancherTokens],
-    [
-      texts.copy,
-      ...chainCommands([
+    {
+      title: rancherTexts.prepareTitle,
+      text: texts.tokens,
+      commands: makeRancherTokens,
+      expected: texts.hasTokens,
+      ifFails: texts.noOpenssl,
+    },
+    {
+      text: texts.copy,
+      commands: chainCommands([
         ...copyNodeFiles(id, nodes, 'server', servers),
         ...copyNodeFiles(id, nodes, 'agent', workers),
       ]),
-    ],
-    [rancherHostAdvice(id, nodes)],
-    [
-      message(texts.found, { host }),
-      ...chainCommands([
+      expected: rancherTexts.noError,
+      ifFails: texts.wasNode,
+    },
+    rancherHostStep(id, nodes),
+    {
+      title: closingTexts.createTitle,
+      text: message(texts.found, { host }),
+      commands: chainCommands([
         ...(rejoinAt === undefined
           ? []
           : [onHost(founder, installUploadedFile(config, `/${firstStartFile}`))]),
         onHost(founder, startRancherNode(id, nodes, 'server')),
       ]),
-    ],
-    joinAt !== undefined && [
-      message(texts.join, { hosts: others.map(({ name }) => inlineCode(name)) }),
-      onAll(others, startRancherNode(id, nodes, 'server', joinAt)),
-    ],
-    rejoinAt !== undefined && [
-      message(texts.rejoin, { host }),
-      onHost(founder, installUploadedFile(config)),
-    ],
-    workers.length > 0 && [
-      texts.workers,
-      runOnHosts(workers, startRancherNode(id, nodes, 'agent', registrationUrl(nodes))),
-    ],
-    [
-      texts.kubeconfig,
-      `(umask 077; ${onHost(master, printRancherKubeconfig(id, nodes))} >private/kubeconfig)`,
-    ],
+      ...rancherStartOutcome(id, 'server'),
+    },
+    joinAt !== undefined && {
+      title: closingTexts.joinTitle,
+      text: message(texts.join, { hosts: others.map(({ name }) => inlineCode(name)) }),
+      commands: [onAll(others, startRancherNode(id, nodes, 'server', joinAt))],
+      ...rancherStartOutcome(id, 'server'),
+    },
+    rejoinAt !== undefined && {
+      text: message(texts.rejoin, { host }),
+      commands: [onHost(founder, installUploadedFile(config))],
+      expected: rancherTexts.noError,
+      ifFails: rancherTexts.noLogin,
+    },
+    workers.length > 0 && {
+      title: closingTexts.joinTitle,
+      text: texts.workers,
+      commands: [runOnHosts(workers, startRancherNode(id, nodes, 'agent', registrationUrl(nodes)))],
+      ...rancherStartOutcome(id, 'agent'),
+    },
+    {
+      title: closingTexts.connectTitle,
+      text: texts.kubeconfig,
+      commands: [
+        `(umask 077; ${onHost(master, printRancherKubeconfig(id, nodes))} >private/kubeconfig)`,
+      ],
+      expected: texts.listed,
+      ifFails: closingTexts.noConnection,
+    },
     ...postInstallReadmeSteps(id, nodes, {
       variables,
       through: master,
@@ -125,10 +155,11 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
 }
 
 /** Says which programs of a host disturb the pod network, and what to do. */
-export function rancherHostAdvice(id: RancherId, { cluster }: ClusterNodes): Message {
+export function rancherHostStep(id: RancherId, { cluster }: ClusterNodes): ReadmeStep {
   const networks = [
     ...orderedNetworks(cluster, 'podSubnets'),
     ...orderedNetworks(cluster, 'serviceSubnets'),
   ];
-  return message(texts[id], { networks: networks.map((each) => inlineCode(each)) });
+  const text = message(texts[id], { networks: networks.map((each) => inlineCode(each)) });
+  return { title: rancherTexts.prepareTitle, text };
 }

@@ -1,6 +1,7 @@
 import { proxyFile } from '../../design/site/proxy.ts';
 import { command, defineFunction, shellComments } from '../../format/shell.ts';
 import { aptInstall, defineAptUpdate } from '../shell/package-source.ts';
+import { nginxStreamPackages } from '../load-balancer/nginx-forwarding.ts';
 
 interface Program {
   /** A command that succeeds if the host has the program. */
@@ -47,8 +48,7 @@ const programs = {
   nginx: serviceProgram('nginx'),
   'nginx-stream': {
     found: 'has_stream_module',
-    deb: 'libnginx-mod-stream',
-    rpm: 'nginx-mod-stream',
+    ...nginxStreamPackages,
   },
 } as const satisfies Readonly<Record<string, Program>>;
 

@@ -6,13 +6,9 @@ import { kubernetesRelease } from '../../design/site/kubernetes-release.ts';
 import { inventoryPluginOf } from '../../design/site/network-plugin.ts';
 import { hereDocument, sh } from '../../format/shell.ts';
 import { printYaml } from '../../format/yaml.ts';
-import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
+import { type Inline, joinSentences, inlineCode } from '../../report/blocks/inline.ts';
 import { postInstallReadmeSteps } from '../distribution-configs/closing.ts';
-import {
-  makeSecretsFolder,
-  type InstallerGuide,
-  type ReadmeStep,
-} from '../distribution-configs/distribution.ts';
+import { makeSecretsFolder, type InstallerGuide } from '../distribution-configs/distribution.ts';
 import {
   apiEndpointSans,
   apiUrlForClients,
@@ -24,6 +20,8 @@ import { describeLogin } from '../runbook/on-script.ts';
 import { chainCommands, onAll, onHost } from '../shell/remote.ts';
 import { hostFiles, kubeaszClusterName, kubekeyConfigFile } from './host-files.ts';
 import { ownTaskSteps } from '../own-tasks.ts';
+import type { ReadmeStep } from '../readme-step.ts';
+import { closingTexts } from '../closing/readme-texts.ts';
 
 /** The computer on which each installer runs. */
 const computers = localizedTexts({
@@ -36,7 +34,16 @@ const computers = localizedTexts({
 });
 
 const texts = localizedTexts({
-  login: '`./on` runs a command on hosts as root. Check that each host prints its name.',
+  login: '`./on` runs a command on hosts as root. Use it to check the login.',
+  loginTitle: 'Check that you can log in to the hosts',
+  loggedIn: 'Each host should print its name.',
+  noLogin: 'Otherwise, check that host’s address in the design, and your ssh key.',
+  prepareTitle: 'Prepare the installer',
+  hasFile: 'The commands should finish without an error, and {file} should exist.',
+  stopped: 'After an error, fix the cause, and continue at the line that has failed.',
+  installed: '{installer} should finish without a failed host. This can take a long time.',
+  notInstalled:
+    'Otherwise, its output names the task and the host that have failed. Fix the cause, and see the documentation of {installer} on how to continue.',
   needsRoot:
     'kubeasz itself logs in to every host as root, with the key in `/root/.ssh`, whatever ssh user the design has.',
   getKubespray:
@@ -71,7 +78,24 @@ export function inventoryLoginStep(id: InventoryId, { site }: ExportContext): Re
   const hosts = site.hosts.filter(
     (at) => at.loadBalancer ?? at.controlPlane ?? at.etcd ?? at.worker,
   );
-  return [joinWithSpaces(computers[id], ...login, texts.login), onAll(hosts, 'uname -n')];
+  return {
+    title: texts.loginTitle,
+    text: joinSentences(computers[id], ...login, texts.login),
+    commands: [onAll(hosts, 'uname -n')],
+    expected: texts.loggedIn,
+    ifFails: texts.noLogin,
+  };
+}
+
+/** A step that prepares the installer, and has worked if it leaves `file`. */
+function preparationStep(text: Inline, file: string, lines: readonly string[]): ReadmeStep {
+  return {
+    title: texts.prepareTitle,
+    text,
+    commands: chainCommands(lines),
+    expected: message(texts.hasFile, { file: inlineCode(file) }),
+    ifFails: texts.stopped,
+  };
 }
 
 interface Procedure {
@@ -89,19 +113,19 @@ const procedures: Readonly<
   /** Source: kubernetes-sigs/kubespray, docs/ansible/ansible.md. */
   kubespray: ({ site }, release) => ({
     prepare: [
-      [
+      preparationStep(
         message(texts.getKubespray, { release }),
-        ...chainCommands([
+        'private/venv/bin/ansible-playbook',
+        [
           makeSecretsFolder,
           `git clone --depth 1 --branch ${release} https://github.com/kubernetes-sigs/kubespray.git private/kubespray`,
           'python3 -m venv private/venv',
           'private/venv/bin/pip install -r private/kubespray/requirements.txt',
-        ]),
-      ],
-      [
-        texts.copyInventory,
+        ],
+      ),
+      preparationStep(texts.copyInventory, 'private/kubespray/inventory/cluster/group_vars', [
         'cp -R tools/kubespray/inventory/. private/kubespray/inventory/cluster',
-      ],
+      ]),
     ],
     // `-u`, because `ansible_user: root` in the inventory would override the `-u` of users' scripts.
     install: `(cd private/kubespray && ../venv/bin/ansible-playbook -i inventory/cluster/hosts.yaml -u ${sh(site.access.user)} -b cluster.yml)`,
@@ -109,14 +133,11 @@ const procedures: Readonly<
   /** Source: kubesphere/kubekey, docs/en/installation/online.md and hack/downloadKubekey.sh. */
   kubekey: (_, release) => ({
     prepare: [
-      [
-        message(texts.getKubekey, { release }),
-        ...chainCommands([
-          makeSecretsFolder,
-          `curl -sSfL -o private/kubekey.tar.gz https://github.com/kubesphere/kubekey/releases/download/${release}/kubekey-${release}-linux-amd64.tar.gz`,
-          'tar -xzf private/kubekey.tar.gz -C private',
-        ]),
-      ],
+      preparationStep(message(texts.getKubekey, { release }), 'private/kk', [
+        makeSecretsFolder,
+        `curl -sSfL -o private/kubekey.tar.gz https://github.com/kubesphere/kubekey/releases/download/${release}/kubekey-${release}-linux-amd64.tar.gz`,
+        'tar -xzf private/kubekey.tar.gz -C private',
+      ]),
     ],
     install: `(cd private && ./kk create cluster -i ../${hostFiles.kubekey} -c ../${kubekeyConfigFile})`,
   }),
@@ -132,25 +153,19 @@ const procedures: Readonly<
     const value = { K8S_VER: version.slice(1), MASTER_CERT_HOSTS: apiEndpointSans(nodes) ?? [] };
     return {
       prepare: [
-        [
-          message(texts.getKubeasz, { release, version }),
-          ...chainCommands([
-            makeSecretsFolder,
-            `curl -sSfL -o private/ezdown https://github.com/easzlab/kubeasz/releases/download/${release}/ezdown`,
-            `bash private/ezdown -D -k ${version}`,
-            ...(plugin === 'calico' ? [] : [`bash private/ezdown -X ${plugin}`]),
-            'bash private/ezdown -S',
-          ]),
-        ],
-        [
-          texts.configureKubeasz,
-          ...chainCommands([
-            `docker exec kubeasz ezctl new ${name}`,
-            `cp ${hostFiles.kubeasz} ${folder}/hosts`,
-            `sed -i -e '/^K8S_VER:/d' -e '/^MASTER_CERT_HOSTS:/,/^$/d' ${folder}/config.yml`,
-            hereDocument(`cat >>${folder}/config.yml`, printYaml([{ value }])),
-          ]),
-        ],
+        preparationStep(message(texts.getKubeasz, { release, version }), '/etc/kubeasz/ezctl', [
+          makeSecretsFolder,
+          `curl -sSfL -o private/ezdown https://github.com/easzlab/kubeasz/releases/download/${release}/ezdown`,
+          `bash private/ezdown -D -k ${version}`,
+          ...(plugin === 'calico' ? [] : [`bash private/ezdown -X ${plugin}`]),
+          'bash private/ezdown -S',
+        ]),
+        preparationStep(texts.configureKubeasz, `${folder}/config.yml`, [
+          `docker exec kubeasz ezctl new ${name}`,
+          `cp ${hostFiles.kubeasz} ${folder}/hosts`,
+          `sed -i -e '/^K8S_VER:/d' -e '/^MASTER_CERT_HOSTS:/,/^$/d' ${folder}/config.yml`,
+          hereDocument(`cat >>${folder}/config.yml`, printYaml([{ value }])),
+        ]),
       ],
       // Always root, because roles/prepare reads `SSH_CLIENT`, which sudo removes.
       install: `docker exec -it kubeasz ezctl setup ${name} all -u root${port === usualAccess.sshPort ? '' : ` -e ansible_port=${port}`}`,
@@ -173,19 +188,28 @@ export function inventoryGuide(id: InventoryId, nodes: ClusterNodes): InstallerG
     steps: [
       // kubeasz has its settings only after `prepare`. Kubespray copies its inventory there.
       ...(id === 'kubeasz' ? [...prepare, ...tasks] : [...tasks, ...prepare]),
-      [joinWithSpaces(texts.install, ...(names ? [message(texts.names, { names })] : [])), install],
+      {
+        title: closingTexts.createTitle,
+        text: joinSentences(texts.install, names !== undefined && message(texts.names, { names })),
+        commands: [install],
+        expected: message(texts.installed, { installer }),
+        ifFails: message(texts.notInstalled, { installer }),
+      },
       ...ownTaskSteps(nodes.index, 'after'),
       ...postInstallReadmeSteps(id, nodes, {
         variables: `${programs ? `PATH=$PATH:${programs} ` : ''}KUBECONFIG=${kubeconfig}`,
         through: master,
       }),
-      [
-        message(texts.kubeconfig, { url: inlineCode(apiUrlForClients(nodes)) }),
-        ...chainCommands([
+      {
+        title: closingTexts.connectTitle,
+        text: message(texts.kubeconfig, { url: inlineCode(apiUrlForClients(nodes)) }),
+        commands: chainCommands([
           `(umask 077; ${onHost(master, printKubeconfig(nodes, kubeconfig))} >private/kubeconfig)`,
           'kubectl --kubeconfig private/kubeconfig get nodes',
         ]),
-      ],
+        expected: closingTexts.listed,
+        ifFails: closingTexts.noConnection,
+      },
     ],
     facts: [
       usesKubeadm && nodes.index.workers.length === 0 && message(texts.tainted, { installer }),

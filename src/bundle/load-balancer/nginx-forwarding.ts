@@ -6,6 +6,8 @@ import { urlHost } from '../../design/site/site.ts';
 import type { ApiServer } from './backends.ts';
 import { formatDuration } from './duration.ts';
 
+export const nginxStreamPackages = { deb: 'libnginx-mod-stream', rpm: 'nginx-mod-stream' };
+
 // Source: nginx.org, the core and stream modules. Measured with 1.22.1: a master that is not ready
 // keeps its third of the requests, and a killed one causes no error for the client.
 
@@ -16,11 +18,11 @@ import { formatDuration } from './duration.ts';
 export const loadStreamModule: readonly NginxDirective[] = [
   {
     words: ['include', '/etc/nginx/modules-enabled/*.conf'],
-    comment: 'Loads the stream module on Debian and Ubuntu (libnginx-mod-stream) …',
+    comment: `Loads the stream module on Debian and Ubuntu (${nginxStreamPackages.deb}) …`,
   },
   {
     words: ['include', '/usr/share/nginx/modules/*.conf'],
-    comment: '… and on RHEL and compatible systems (nginx-mod-stream). No match is not an error.',
+    comment: `… and on RHEL and compatible systems (${nginxStreamPackages.rpm}). No match is not an error.`,
   },
 ];
 

@@ -9,6 +9,7 @@ import {
   playedClusters,
   triedReleases,
   type InstallationTrait,
+  type PlayedCluster,
 } from '../../design/model/releases/tried.ts';
 import type { Site } from '../../design/site/site.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
@@ -53,35 +54,42 @@ export function howTestedSection(index: TopologyIndex, site: Site): BlockPart {
 }
 
 /** The minor version of Kubernetes and the traits of a design, each with the lab's clusters that had it. */
-function partsWithLabRuns(index: TopologyIndex, site: Site) {
+function partsWithLabRuns(index: TopologyIndex, site: Site, clusters: readonly PlayedCluster[]) {
   const { minor } = kubernetesRelease(index.topology.cluster);
-  const runs = playedClusters.filter(({ release }) => release.startsWith(`1.${minor}.`));
+  const runs = clusters.filter(({ release }) => release.startsWith(`1.${minor}.`));
   return [
     { name: `Kubernetes 1.${minor}`, runs },
     ...installationTraits(index, site).map((trait) => ({
       name: traitNames[trait],
-      runs: playedClusters.filter(({ traits }) => traits.includes(trait)),
+      runs: clusters.filter(({ traits }) => traits.includes(trait)),
     })),
   ];
 }
 
-/** Names the parts of a design and the systems that no cluster in the lab has had. */
-export function describeUntestedParts(index: TopologyIndex, site: Site): Message[] {
-  const parts = partsWithLabRuns(index, site).flatMap(({ name, runs }) => (runs[0] ? [] : name));
+/** Names the parts of a design and the systems that none of the lab's `clusters` has had. */
+export function describeUntestedParts(
+  index: TopologyIndex,
+  site: Site,
+  clusters: readonly PlayedCluster[],
+): Message[] {
+  const parts = partsWithLabRuns(index, site, clusters).flatMap(({ name, runs }) =>
+    runs[0] ? [] : name,
+  );
   return [...(parts.length === 0 ? [] : [message(texts.never, { parts })]), message(texts.systems)];
 }
 
 function describeLabCoverage(index: TopologyIndex, site: Site) {
-  const current = playedClusters.filter(({ isEarlier }) => isEarlier !== true);
+  const clusters = playedClusters.filter(({ isFromReadme }) => !isFromReadme);
+  const current = clusters.filter(({ isEarlier }) => isEarlier !== true);
   const releases = [...new Set(current.map(({ release }) => release))];
-  const earlier = partsWithLabRuns(index, site)
+  const earlier = partsWithLabRuns(index, site, clusters)
     .filter(({ runs }) => runs.length > 0 && runs.every(({ isEarlier }) => isEarlier))
     .map(({ name }) => name);
   return [
     howFarTested,
     message(texts.installed, { releases }),
     ...(earlier.length === 0 ? [] : [message(texts.earlier, { parts: earlier })]),
-    ...describeUntestedParts(index, site),
+    ...describeUntestedParts(index, site, clusters),
   ];
 }
 
@@ -113,8 +121,8 @@ const texts = localizedTexts({
   title: 'How this was tested',
   installed: 'In the lab, `setup.sh` has installed whole clusters with Kubernetes {releases}.',
   earlier: 'Only an earlier version of the script has run with these parts: {parts}.',
-  never: 'The lab has never run with these parts of this design: {parts}.',
-  systems: 'The lab has no cgroup v2, Ubuntu, RHEL or SELinux, and no real disks or switches.',
+  never: 'In the lab, these steps have never run with the following parts of your design: {parts}.',
+  systems: 'The lab does not cover cgroup v2, Ubuntu, RHEL, SELinux, or real disks and switches.',
   programs:
     'Single programs have run with files like these, and their failures were compared with the verdict: {programs}.',
 });

@@ -24,7 +24,7 @@ export type Block =
   | TableBlock
   | {
       readonly kind: 'code';
-      readonly syntax: 'sh' | 'yaml' | 'diff' | 'mermaid';
+      readonly syntax: 'sh' | 'text' | 'yaml' | 'diff' | 'mermaid';
       readonly text: string;
     }
   /** `source` is a relative path or a `data:` address. */

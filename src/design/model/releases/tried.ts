@@ -30,12 +30,14 @@ export type InstallationTrait =
   | 'encryption'
   | 'audit-log';
 
-/** A cluster that `setup.sh` has installed in the lab. */
+/** A cluster that the lab has installed. */
 export interface PlayedCluster {
   /** The name of the design in e2e/lab/whole/designs.ts. */
   readonly design: string;
   readonly release: string;
   readonly traits: readonly InstallationTrait[];
+  /** True if the README of “Config files” has installed the cluster, instead of `setup.sh`. */
+  readonly isFromReadme?: true;
   /** True if the test used an earlier version of the exported scripts. */
   readonly isEarlier?: true;
   /**

@@ -1,0 +1,72 @@
+/** The steps that prepare the masters and workers for kubeadm. */
+import { localizedTexts, message } from '../../design/model/message.ts';
+import { apiAddressesForHostsFile, dnsName } from '../../design/site/api-endpoint.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
+import type { ExportContext } from '../exporter.ts';
+import { nodeModules } from '../host-requirements.ts';
+import { containerdDropInFolder } from '../kubernetes/containerd.ts';
+import { hostsScriptPath } from './hosts-script.ts';
+import { stepsOnHosts, type ConfigStep } from './placed-steps.ts';
+
+const texts = localizedTexts({
+  apiTitle: 'Let the nodes find the API without DNS',
+  apiName:
+    'Add {name} and the names of the hosts to `/etc/hosts`. **Do not skip this step, even if your DNS has these names.** Without it, a DNS outage can cut the nodes off from the API.',
+  namesTitle: 'Let the nodes find each other without DNS',
+  names: 'Add the names of the hosts to `/etc/hosts`.',
+  updated:
+    'The output should end with `/etc/hosts is up to date`. The script backs up the file, and writes only between the lines `# BEGIN quorate` and `# END quorate`, so keep your own entries outside them. It also updates cloud-init’s templates, if there are any, so that the names survive a reboot.',
+  otherAddress:
+    'If the script finds a missing marker, or another address for {name}, it changes nothing and tells you what to fix.',
+  noMarker:
+    'If the script finds a problem, such as a missing marker, it changes nothing and tells you what to fix.',
+  runtimeTitle: 'Prepare the container runtime',
+  runtime:
+    'Load the kernel settings, and restart containerd with its new config. The third line checks that containerd will use the systemd cgroup driver, as the kubelet does.',
+  version:
+    'You should see `SystemdCgroup = true`, and then a version report that names `containerd`.',
+  noCgroup:
+    'If the output stops before `SystemdCgroup = true` without an error message, a file in {folder} overrides that setting. Fix the file before you restart containerd. If `crictl` fails, read `journalctl -u containerd`, and check the same folder.',
+});
+
+export function prepareNodesSteps(
+  { site }: ExportContext,
+  nodes: readonly SiteHost[],
+): ConfigStep[] {
+  const name = dnsName(site.endpoint.host ?? '');
+  const data = { name: inlineCode(name ?? '') };
+  const pinsName = name !== undefined && apiAddressesForHostsFile(site.endpoint).length > 0;
+  return [
+    ...stepsOnHosts(
+      nodes,
+      {
+        id: 'names',
+        title: pinsName ? texts.apiTitle : texts.namesTitle,
+        text: pinsName ? message(texts.apiName, data) : texts.names,
+        expected: texts.updated,
+        ifFails: pinsName ? message(texts.otherAddress, data) : texts.noMarker,
+      },
+      () => [`sh ${hostsScriptPath}`],
+    ),
+    ...stepsOnHosts(
+      nodes,
+      {
+        id: 'containerd',
+        title: texts.runtimeTitle,
+        text: texts.runtime,
+        expected: texts.version,
+        ifFails: message(texts.noCgroup, { folder: inlineCode(containerdDropInFolder) }),
+      },
+      () => [
+        `modprobe -a ${nodeModules.join(' ')}`,
+        'sysctl -p /etc/sysctl.d/90-k8s.conf',
+        "containerd config dump | sed -n '/[.]runc.options/,/^$/p' | grep 'SystemdCgroup = true'",
+        'systemctl daemon-reload',
+        'systemctl enable containerd kubelet',
+        'systemctl restart containerd',
+        'crictl --runtime-endpoint unix:///run/containerd/containerd.sock version',
+      ],
+    ),
+  ];
+}

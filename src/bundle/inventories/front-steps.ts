@@ -1,0 +1,131 @@
+/** The README's steps for the API endpoint, and for nodes that the bundle has no files for. */
+import { nonEtcdDatastoreMessage } from '../../design/graph/sketch.ts';
+import { extraEndpointPortNames } from '../../design/graph/installer-proxy.ts';
+import {
+  installerOf,
+  canExternalLbCheckReadyz,
+} from '../../design/model/control-plane/installer.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { urlHost } from '../../design/site/site.ts';
+import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
+import { zoneFile } from '../cloud/dns.ts';
+import type { ExportContext, BundleFile } from '../exporter.ts';
+import { fileAt } from '../files.ts';
+import { installInParallel, chainCommands } from '../shell/remote.ts';
+import { networkTeamPage } from '../load-balancer/network-team.ts';
+import type { ReadmeStep } from '../readme-step.ts';
+
+const texts = localizedTexts({
+  balancersTitle: 'Start the load balancers',
+  installed:
+    'The script should finish without an error on every host. The load balancers find no master until you create the cluster.',
+  stopped: 'If it stops, fix the problem that it names, and run it again.',
+  endpointTitle: 'Set up the API endpoint',
+  exists:
+    'Continue when the load balancer exists, because the installation needs it. It will report all masters as down until you create the cluster.',
+  nodesTitle: 'Set up the nodes',
+  balancers:
+    'Copy the folder of each load balancer to its host, and run `sh install.sh` there as root: {folders}. With `--dry-run`, the script changes nothing.',
+  team: 'Give `network-team.md` to the network team. It describes the load balancer that they must set up.',
+  cloud:
+    'Create “{name}” at the provider. Forward {port} to {target} of every master, with {check}.',
+  terraform: 'Create the load balancer with Terraform, as {file} describes.',
+  readyz: 'an HTTPS check of `/readyz`',
+  tcp: 'a TCP check',
+  further: 'Also forward {ports} to the same port of the masters, and check them on {target}.',
+  records:
+    'Add the records in `dns/api.zone` to your DNS servers. Check with `nslookup` that the name has all of these addresses, because no later step does.',
+  ownVip: 'Set up the VIP {address} on the masters with {installer}.',
+  kubeVip: 'Set up kube-vip with the VIP {address} on the masters.',
+  ownProxy: 'Turn on {proxy} on every node.',
+  proxy: 'Set up the proxy on each node. The bundle has its files only for kubeadm.',
+  nodes: 'Set up the nodes and etcd with the installer. Give it the settings of the design.',
+  withDatastore:
+    'Set up the datastore, and then the nodes with the installer. Give it the settings of the design.',
+  certificate: 'The certificate of the API must contain {host}. Clients then use {url}.',
+});
+
+export function balancerInstallSteps(
+  { site }: ExportContext,
+  written: readonly BundleFile[],
+): ReadmeStep[] {
+  const hosts = site.hosts.filter(({ folder }) => fileAt(`${folder}/install.sh`, written));
+  if (hosts.length === 0) return [];
+  const folders = hosts.map(({ folder }) => inlineCode(folder));
+  const commands =
+    fileAt('on', written) === undefined ? [] : chainCommands(installInParallel(hosts));
+  return [
+    {
+      title: texts.balancersTitle,
+      text: message(texts.balancers, { folders }),
+      commands,
+      expected: texts.installed,
+      ifFails: texts.stopped,
+    },
+  ];
+}
+
+export function endpointSetupSteps(
+  { index }: ExportContext,
+  written: readonly BundleFile[],
+): ReadmeStep[] {
+  const { cluster, endpoints } = index.topology;
+  const hasFile = (path: string): boolean => fileAt(path, written) !== undefined;
+  const target = inlineCode(`tcp/${cluster.apiServerPort}`);
+  const ports = extraEndpointPortNames(index).map((port) => inlineCode(port));
+  const check = canExternalLbCheckReadyz(cluster) ? texts.readyz : texts.tcp;
+  const balancers = [
+    ...(hasFile(networkTeamPage) ? [message(texts.team)] : []),
+    ...written.flatMap(({ path }) =>
+      /^cloud\/[^/]+\/README\.md$/.test(path)
+        ? message(texts.terraform, { file: inlineCode(path) })
+        : [],
+    ),
+    ...endpoints
+      .filter((each) => each.kind === 'cloud-lb')
+      .filter(({ provider }) => provider === 'other')
+      .map(({ name, port }) =>
+        joinWithSpaces(
+          message(texts.cloud, { name, port: inlineCode(`tcp/${port}`), target, check }),
+          ...(ports.length > 0 ? [message(texts.further, { ports, target })] : []),
+        ),
+      ),
+  ];
+  const title = texts.endpointTitle;
+  return [
+    ...balancers.map((text) => ({ title, text, expected: texts.exists })),
+    ...(hasFile(zoneFile) ? [{ title, text: texts.records }] : []),
+  ];
+}
+
+/** The steps for nodes that the bundle has no files for. */
+export function nodeSetupSteps({ index, site }: ExportContext): ReadmeStep[] {
+  const { cluster, endpoints } = index.topology;
+  const { name, vip, proxy } = installerOf(cluster);
+  const { host, port } = site.endpoint;
+  const certificate =
+    host === undefined
+      ? []
+      : [
+          message(texts.certificate, {
+            host: inlineCode(host),
+            url: inlineCode(`https://${urlHost(host)}:${port}`),
+          }),
+        ];
+  return [
+    joinWithSpaces(
+      message(nonEtcdDatastoreMessage(index) ? texts.withDatastore : texts.nodes),
+      ...certificate,
+    ),
+    ...endpoints.flatMap((endpoint): Message[] => {
+      if (endpoint.kind === 'kube-vip') {
+        const data = { address: inlineCode(endpoint.address), installer: name };
+        return [message(vip === undefined ? texts.kubeVip : texts.ownVip, data)];
+      }
+      if (endpoint.kind !== 'node-proxy' || proxy?.isAlways === true) return [];
+      return [
+        proxy === undefined ? message(texts.proxy) : message(texts.ownProxy, { proxy: proxy.name }),
+      ];
+    }),
+  ].map((text) => ({ title: texts.nodesTitle, text }));
+}
