@@ -97,8 +97,12 @@ export function measurePanels(browser) {
  * @param {readonly string[]} args
  */
 function timeOf(args) {
+  // Node reads extra certificates at every start. That would add the same time to a command and to
+  // its baseline, and make their ratio look better.
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
   const start = performance.now();
   const { status, stderr, error } = spawnSync(process.execPath, args, {
+    env,
     encoding: 'utf8',
     timeout: 5 * MINUTES,
   });
