@@ -142,3 +142,21 @@ it.each([
   );
   expect(judge(indexTopology(design)).colour).toBe(colour);
 });
+
+it.each([
+  [
+    'with prefixes',
+    ['10.41.1.5/24', '10.41.1.6/24', '10.41.1.11/24', '10.41.2.11/24', '10.41.3.11/24'],
+  ],
+  [
+    'within one /24',
+    ['10.41.1.5/26', '10.41.1.6/26', '10.41.1.11/26', '10.41.1.71/26', '10.41.1.141/26'],
+  ],
+  ['in the example network', ['10.0.0.5', '10.0.0.6', '10.0.0.7', '10.0.1.7', '10.0.2.7']],
+])('takes no typed network of a routed site for stretched: %s', (_, addresses) => {
+  const design = ['lb-1', 'lb-2', 'master-1', 'master-2', 'master-3'].reduce(
+    (each, name, at) => typeAddress(each, `host-${name}`, addresses[at]!),
+    templateById('stacked-3-zones')!.build(),
+  );
+  expect(judge(indexTopology(design)).colour).toBe('amber');
+});

@@ -112,7 +112,10 @@ describe('a prefix', () => {
     'in %s states the network',
     (text) => {
       const design = typeAddress(template(), idOf(template(), 'master-1'), text);
-      expect(design.network.hostSubnets).toEqual([{ cidr: '10.6.0.0/22', stretched: true }]);
+      expect(design.network.hostSubnets).toEqual([
+        { cidr: '', stretched: true },
+        { cidr: '10.6.0.0/22', stretched: false },
+      ]);
       expect(addressesWithMarks(design)).toContain('10.6.1.21 (10.6.1.22) (10.6.1.23)');
     },
   );
