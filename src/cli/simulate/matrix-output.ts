@@ -1,4 +1,4 @@
-import { describeGuessedMaster } from '../../verdict/statement/say-failure.ts';
+import { describeClientCaveat } from '../../verdict/statement/say-failure.ts';
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
 import { failureEventName } from '../../verdict/analysis/exact/describe-event.ts';
 import {
@@ -46,7 +46,7 @@ function formatFailureMatrix(
         [
           failureMatrixTable(index, matrix, language),
           failureMatrixCaveat(index),
-          describeGuessedMaster(index),
+          describeClientCaveat(index),
         ],
         language,
       );
@@ -59,7 +59,7 @@ function formatFailureMatrix(
         [
           failureMatrixTable(index, matrix, language),
           failureMatrixCaveat(index),
-          describeGuessedMaster(index),
+          describeClientCaveat(index),
         ],
         language,
       );

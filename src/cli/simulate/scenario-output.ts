@@ -14,7 +14,7 @@ import {
   headlineDetails,
 } from '../../verdict/analysis/scenario/tell-failure.ts';
 import type { ApiState } from '../../verdict/analysis/verdict.ts';
-import { describeGuessedMaster, summariseFailure } from '../../verdict/statement/say-failure.ts';
+import { describeClientCaveat, summariseFailure } from '../../verdict/statement/say-failure.ts';
 import type { Dependence } from '../../verdict/statement/dependence.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import {
@@ -85,7 +85,7 @@ export function scenarioText(
       [
         told,
         conditionalHeadline(index, played),
-        describeGuessedMaster(index),
+        describeClientCaveat(index),
         optimisticResultLine(other),
       ],
       language,
@@ -104,7 +104,7 @@ export function scenarioText(
       }),
     });
   return printTerminal(
-    [first, describeGuessedMaster(index), scenarioBlocks(index, played.report, other, isVerbose)],
+    [first, describeClientCaveat(index), scenarioBlocks(index, played.report, other, isVerbose)],
     language,
   );
 }

@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
 import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
 import { printedVerdict } from '../../../testing/printed-verdict.ts';
+import { inEnglish } from '../../../testing/tell-scenario.ts';
+import { describeClientCaveat } from '../../../verdict/statement/say-failure.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
 
 const cluster = {
   'lb1/haproxy.cfg': haproxyFile(),
@@ -31,6 +34,7 @@ it.each([
     { kind: 'dialed-by-nodes', place: `${file}:${line}`, about: '10.0.0.12' },
   ]);
   expect(printedVerdict(topology)).toContain('Problems in imported files');
+  expect(inEnglish(describeClientCaveat(indexTopology(topology))!)).toContain('needs m2');
   expect(JSON.stringify([topology, notes])).not.toContain('hunter2');
 });
 
