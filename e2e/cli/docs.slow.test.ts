@@ -194,7 +194,7 @@ it('the example pages are up to date', async () => {
 });
 
 it('“k3s, RKE2, Talos and k0s” ends with a zip for k3s', () => {
-  expect(followed('installers')).toContain('Installer: k3s');
+  expect(followed('installers')).toContain('install your cluster with k3s');
 });
 
 it.each([

@@ -21,4 +21,6 @@ export const closingTexts = localizedTexts({
   notReady: 'If the wait times out, `kubectl describe node NAME` shows why a node is not ready.',
   dnsNodes:
     'The last line that begins with `CoreDNS runs on:` should name two nodes, if two can run CoreDNS.',
+  snapshot:
+    'To get a snapshot of etcd, run `etcdctl snapshot save` against one member. “Operating etcd clusters for Kubernetes” in the documentation of Kubernetes has the flags.',
 });

@@ -24,6 +24,8 @@ import { closingTexts } from '../closing/readme-texts.ts';
 import { tableBlock } from '../../report/blocks/block.ts';
 import { firewallPage } from './firewall-page.ts';
 import { joinWithAnd } from '../../design/model/wording/join-list.ts';
+import { clusterEtcd } from '../kubernetes/etcd-access.ts';
+import { kubeadmResetCommand } from '../shell/nodes.ts';
 
 const texts = localizedTexts({
   pass: 'Copy {files} from {first} to the other masters, because kubeadm does not do that.',
@@ -46,6 +48,10 @@ const texts = localizedTexts({
     'Wait until kubeadm reports that the node has joined before you start on the next one.',
   notJoined:
     'If the shell says that `TOKEN`, `HASH` or `KEY` is not set, repeat step {values} in this shell. If kubeadm times out, check that the token has not expired, and that your firewalls allow {connections}.',
+  reset: 'If kubeadm has failed halfway, run {reset} on that node only, before you try again.',
+  passAgain: 'After the reset of a master, repeat step {pass} too.',
+  copyAgain:
+    'The reset of a worker deletes the manifest of its proxy, so copy that worker’s files again.',
   connections: 'the required connections',
   workersToo: 'Join the workers in the same way. They can all join at once.',
   workers:
@@ -84,10 +90,19 @@ export function joinNodesSteps(
     hosts.some((at) => hostFilesByPath(at, written).has(path));
   const hasProxy = anyHas(workers, nodeProxyManifest);
   const linesOf = (at: SiteHost) => kubeadmJoinLines(context, at, hostFilesByPath(at, written));
-  const notJoined = message(texts.notJoined, {
-    values: numberOf('values'),
-    connections: linkTo(firewallPage, texts.connections),
-  });
+  const hasEtcdService =
+    clusterEtcd(context).placement === 'external' && others.some(({ etcd }) => etcd !== undefined);
+  const notJoined = [
+    message(texts.notJoined, {
+      values: numberOf('values'),
+      connections: linkTo(firewallPage, texts.connections),
+    }),
+    joinSentences(
+      message(texts.reset, { reset: inlineCode(kubeadmResetCommand(hasEtcdService)) }),
+      numberOf('pass') > 0 && message(texts.passAgain, { pass: numberOf('pass') }),
+      hasProxy && texts.copyAgain,
+    ),
+  ];
   const notReady = message(texts.notReady, { plugin: numberOf('plugin') });
   return [
     ...passFilesSteps(context, first, masters),
@@ -177,6 +192,7 @@ function passFilesSteps({ index }: ExportContext, first: SiteHost, others: reado
   });
   const data = { files: joinWithAnd(paths.map(inlineCode)), first: inlineCode(first.name) };
   const notes = {
+    id: 'pass' as const,
     title: closingTexts.joinTitle,
     text: message(texts.pass, data),
     expected: texts.passed,

@@ -1,4 +1,5 @@
 import type { Inline } from '../../report/blocks/inline.ts';
+import type { Localized } from '../../design/model/message.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { BundleFile } from '../exporter.ts';
 import type { ClusterNodes } from './nodes.ts';
@@ -11,6 +12,8 @@ export interface InstallerGuide {
 }
 
 export interface DistributionGuide extends InstallerGuide {
+  /** How a worker or a master is added later. */
+  readonly addingHosts: Localized;
   /** How the first master is replaced while the others have the quorum. */
   readonly replacement: readonly [text: Inline, ...commands: string[]];
   /** Steps that recover the cluster after etcd has lost its quorum. */

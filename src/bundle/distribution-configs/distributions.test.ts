@@ -136,7 +136,7 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
 );
 
 it('does not claim to have the settings of an installer without its files', () => {
-  const claim = 'has its input files';
+  const claim = 'install your cluster with';
   expect(bundleOf({ installer: 'k0s' })('README.md')).toContain(claim);
   expect(bundleOf({ installer: 'k0s', hasEtcdHosts: true })('README.md')).not.toContain(claim);
 });

@@ -31,8 +31,10 @@ const texts = localizedTexts({
   tokens:
     'Run all commands in this folder, on a computer that reaches the nodes with an ssh key. `./on` runs a command there as root. First make two tokens. Keep `private/token` with your backups, because no snapshot can be restored without it.',
   copy: 'Give each node its files and tokens. This starts nothing, and stops at a host that has been a node before.',
-  k3s: 'If a node runs ufw or firewalld, also allow all traffic from {networks} there. See “Requirements” in the documentation of k3s.',
-  rke2: 'If a node runs firewalld or `nm-cloud-setup`, turn them off. If it runs NetworkManager, make it ignore the interfaces of the pod network. See “Known Issues” in the documentation of RKE2.',
+  k3s: 'If a node runs ufw or firewalld, also allow all traffic from {networks} there. Otherwise, pods cannot reach each other or the cluster’s DNS. See “Requirements” in the documentation of k3s.',
+  rke2: 'Some services of a host disturb the traffic between pods. If a node runs firewalld or `nm-cloud-setup`, turn them off. If it runs NetworkManager, make it ignore the interfaces of the pod network. See “Known Issues” in the documentation of RKE2.',
+  unchecked:
+    'No later step checks this. After the installation, test that a pod on each node can resolve `kubernetes.default`.',
   found: 'On {host} only, start the new cluster.',
   join: 'Join {hosts} in this order, one at a time. Each host waits up to ten minutes until the cluster responds.',
   rejoin:
@@ -44,7 +46,7 @@ const texts = localizedTexts({
   direct:
     'If `server` in `config.yaml` or the last command names a host that is down, use the address of a running server.',
   later:
-    'To add a worker later, export the new design into this folder, which has your `private/`. Of each step, run only the commands that concern the new host. Then label the nodes again. For a new master, `quorate plan` lists the steps.',
+    'To add a worker later, export the new design into this folder, which has your `private/`. Follow the new README, but only to give that worker its files and tokens, and to join it. Then repeat the step with `label-nodes.sh`. For a new master, `quorate plan` lists the steps.',
   snapshots:
     'Each host with etcd saves a snapshot in {folder} twice a day, and keeps five. Copy them to another location regularly.',
   hasTokens:
@@ -147,10 +149,8 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
       ]),
     ],
     quorumSteps: rejoinAt === undefined ? undefined : rancherRecoverySteps(id, nodes),
-    facts: [
-      message(texts.snapshots, { folder: inlineCode(`${etcd?.folder}/snapshots`) }),
-      texts.later,
-    ],
+    addingHosts: texts.later,
+    facts: [message(texts.snapshots, { folder: inlineCode(`${etcd?.folder}/snapshots`) })],
   };
 }
 
@@ -161,5 +161,5 @@ export function rancherHostStep(id: RancherId, { cluster }: ClusterNodes): Readm
     ...orderedNetworks(cluster, 'serviceSubnets'),
   ];
   const text = message(texts[id], { networks: networks.map((each) => inlineCode(each)) });
-  return { title: rancherTexts.prepareTitle, text };
+  return { title: rancherTexts.prepareTitle, text, expected: texts.unchecked };
 }

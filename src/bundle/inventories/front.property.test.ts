@@ -73,7 +73,9 @@ it('has no command of kubeadm and no script for a node in the bundle of another 
           ),
           failed: notes.filter(({ message }) => message.text === exporterFailed),
         }).toEqual({ commands: [], nodes: [], failed: [] });
-        expect(files.find(({ path }) => path === 'README.md')?.content).toContain('Installer: ');
+        expect(files.find(({ path }) => path === 'README.md')?.content).toMatch(
+          /Installer: |install your cluster with/,
+        );
       },
     ),
     { numRuns: 40 },

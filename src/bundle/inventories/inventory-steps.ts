@@ -62,8 +62,6 @@ const texts = localizedTexts({
     'Get the kubeconfig, and list the nodes through {url}. This file gives full access to the cluster.',
   dns: '`tools/spread-dns.sh` keeps at least two CoreDNS pods on different hosts. A later run of {installer} can undo that, so repeat that step after each run.',
   etcd: '{installer} chooses the version of etcd and the lifetime of its certificates.',
-  snapshot:
-    'To get a snapshot of etcd, run `etcdctl snapshot save` against one member. “Operating etcd clusters for Kubernetes” in the documentation of Kubernetes has the flags.',
   tainted:
     'The design has no worker, and {installer} runs no ordinary pods on the masters. Add workers, or remove the taint `node-role.kubernetes.io/control-plane`.',
 });
@@ -214,7 +212,7 @@ export function inventoryGuide(id: InventoryId, nodes: ClusterNodes): InstallerG
     facts: [
       usesKubeadm && nodes.index.workers.length === 0 && message(texts.tainted, { installer }),
       !hasEtcdImage && message(texts.etcd, { installer }),
-      texts.snapshot,
+      closingTexts.snapshot,
       message(texts.dns, { installer }),
     ].filter((each) => each !== false),
   };

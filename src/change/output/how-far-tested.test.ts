@@ -31,7 +31,8 @@ describe.each([
             hasExtras: download === 'installer',
           }),
         );
-        return countIn(files.find(({ path }) => path === 'README.md')?.content);
+        const readme = files.find(({ path }) => path === 'README.md')?.content;
+        return readme?.match(/tested only in a lab|只在实验环境中测试过/g)?.length;
       });
       expect(counts).toEqual([1, 1]);
     },

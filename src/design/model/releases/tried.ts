@@ -40,174 +40,32 @@ export interface PlayedCluster {
   readonly isFromReadme?: true;
   /** True if the test used an earlier version of the exported scripts. */
   readonly isEarlier?: true;
-  /**
-   * The lab scenarios that passed, each with the measured and the predicted seconds without API
-   * writes.
-   */
-  readonly plays: readonly (readonly [play: string, gap?: number, predicted?: number])[];
 }
 
-/** How far installing has been tested. The README, the tutorial, both zips and plans print it. */
+/** How far installing has been tested. The README, the tutorial, Install scripts and plans print it. */
 export const howFarTested: Localized = {
-  en: 'Installations and plans have been tested only in a lab, with kubeadm on Debian 12 and with self-built packages and images, so try them on test hosts first.',
+  en: 'Try every installation and every change plan on test hosts first. Quorate’s steps have been tested only in a lab, with kubeadm on Debian 12, and with self-built packages and images.',
 };
 
-const earlier = { release: '1.33.4', isEarlier: true } as const;
+const current = { release: '1.37.3' } as const;
+const fromReadme = { ...current, isFromReadme: true } as const;
+const earlier = (release: string) => ({ release, isEarlier: true }) as const;
 
-/**
- * The scenarios that the lab has run on whole clusters. Add only one that has run and passed. The
- * README of each bundle and docs/development/lab.md print from this table.
- */
+/** Add only a cluster that has run and passed, because the README of each bundle relies on this list. */
 export const playedClusters: readonly PlayedCluster[] = [
+  { ...current, design: 'default', traits: ['vip', 'haproxy', 'flannel'] },
+  { ...fromReadme, design: 'tutorial', traits: ['vip', 'haproxy', 'flannel'] },
+  { ...fromReadme, design: 'nginx-external-etcd', traits: ['vip', 'nginx', 'external-etcd'] },
+  { ...fromReadme, design: 'node-proxies', traits: ['node-proxy'] },
+  { ...fromReadme, design: 'dns-name', traits: ['dns'] },
+  { ...earlier('1.37.3'), design: 'one-master', traits: ['direct'] },
+  { ...earlier('1.37.3'), design: 'dns-name', traits: ['dns'] },
+  { ...earlier('1.32.3'), design: 'vip-on-masters-older', traits: ['balancer-on-master'] },
+  { ...earlier('1.33.4'), design: 'external-etcd', traits: ['external-etcd'] },
+  { ...earlier('1.33.4'), design: 'node-proxies', traits: ['node-proxy'] },
   {
-    design: 'pair',
-    isEarlier: true,
-    release: '1.37.3',
-    traits: ['vip', 'haproxy', 'flannel'],
-    plays: [['again', 1.6]],
-  },
-  {
-    design: 'named-zones',
-    isEarlier: true,
-    release: '1.37.3',
-    traits: ['vip', 'haproxy', 'flannel'],
-    plays: [
-      ['zone-cut', 3.9],
-      ['restore-copy', 56],
-    ],
-  },
-  {
-    design: 'one-balancer',
-    isEarlier: true,
-    release: '1.37.3',
-    traits: ['haproxy', 'flannel'],
-    plays: [
-      ['plan-keep-address', 4.4],
-      ['after-plan', 0.9],
-    ],
-  },
-  {
-    design: 'vip-on-masters-older',
-    isEarlier: true,
-    release: '1.32.3',
-    traits: ['vip', 'haproxy', 'balancer-on-master', 'flannel'],
-    plays: [['spread'], ['edited-manifests', 2]],
-  },
-  {
-    design: 'vip-on-masters-older',
-    release: '1.32.3',
-    traits: ['vip', 'haproxy', 'balancer-on-master', 'flannel'],
-    plays: [
-      ['plan-upgrade', 2.5],
-      ['after-plan', 0.6],
-    ],
-  },
-  {
-    design: 'handwritten',
-    isEarlier: true,
-    release: '1.37.3',
-    traits: ['vip', 'haproxy', 'flannel'],
-    plays: [
-      ['plan-handwritten', 1.1],
-      ['plan-undone', 1.1],
-    ],
-  },
-  {
-    design: 'default',
-    isEarlier: true,
-    release: '1.37.3',
-    traits: ['vip', 'haproxy', 'flannel'],
-    plays: [
-      ['cut-master', 4],
-      ['cut-vip', 3.6],
-      ['reinstall-master', 2],
-      ['again', 0.9],
-      ['adopt', 1],
-      ['reset'],
-      ['reboot', 4],
-    ],
-  },
-  {
-    design: 'pair-begun',
-    isEarlier: true,
-    release: '1.37.3',
-    traits: ['vip', 'haproxy', 'flannel'],
-    plays: [
-      ['grow', 1],
-      ['foreign', 0.8],
-      ['undo', 1.3],
-    ],
-  },
-  {
-    design: 'one-master',
-    isEarlier: true,
-    release: '1.37.3',
-    traits: ['direct', 'flannel'],
-    plays: [
-      ['plan-three-masters', 1.8],
-      ['after-plan', 1.2],
-    ],
-  },
-  {
-    design: 'dns-name',
-    isEarlier: true,
-    release: '1.37.3',
-    traits: ['dns', 'flannel'],
-    plays: [['client-waits', 0.6]],
-  },
-  {
-    ...earlier,
-    design: 'pair',
-    traits: ['vip', 'haproxy'],
-    plays: [
-      ['plan-external-etcd', 1.4],
-      ['plan-move-vip', 1],
-    ],
-  },
-  {
-    ...earlier,
-    design: 'vip-on-masters-older',
-    release: '1.32.3',
-    traits: ['vip', 'haproxy', 'balancer-on-master'],
-    plays: [['cut-master', 3.5, 19.4]],
-  },
-  {
-    ...earlier,
-    design: 'external-etcd',
-    traits: ['vip', 'haproxy', 'external-etcd'],
-    plays: [
-      ['cut-master', 0.7, 19.4],
-      ['cut-vip', 3.5, 3.6],
-      ['cut-etcd', 1.5, 10],
-      ['replace-etcd-member', 1.1],
-      ['replace-load-balancer', 0.6],
-      ['no-quorum', 137],
-      ['restore', 58],
-      ['collect', 0.8],
-    ],
-  },
-  {
-    ...earlier,
-    design: 'node-proxies',
-    traits: ['node-proxy'],
-    plays: [
-      ['cut-master', 1.5, 19.4],
-      ['replace-master', 1],
-      ['kubelet-certificate', 0.5],
-    ],
-  },
-  {
-    ...earlier,
+    ...earlier('1.33.4'),
     design: 'bank',
     traits: ['external-lb', 'mirrors', 'http-proxy', 'company-ca', 'encryption', 'audit-log'],
-    plays: [
-      ['cut-master', 2.5, 19.4],
-      ['no-api', 87],
-      ['no-quorum', 97],
-      ['etcd-full', 6.5],
-      ['restore', 44],
-      ['certificates', 0.5],
-      ['secrets-key', 0.6],
-    ],
   },
 ];
