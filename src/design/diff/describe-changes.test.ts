@@ -22,3 +22,16 @@ it.each([
   for (const each of said)
     expect(renderMessage(each, 'en').includes('kube-vip address')).toBe(isKubeVip);
 });
+
+it.each([
+  ['10.0.0.10', 'none (clients still use 10.0.0.10)'],
+  ['k8s.corp.io', 'none'],
+])('clearing the API’s name %s next to the VIP 10.0.0.10 gives “%s”', (endpoint, said) => {
+  const design = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.10');
+  const before = design().cluster({ endpoint }).build();
+  const after = design().cluster({ endpoint: '' }).build();
+  const [change] = describeDiff(diffTopologies(before, after), before, after);
+  expect(renderMessage(change!.details[0]!, 'en')).toBe(
+    `DNS name of the API: ${endpoint} → ${said}`,
+  );
+});

@@ -1,5 +1,6 @@
 import { plainText } from '../../format/text.ts';
 import { withDeviceCards } from '../graph/device-cards.ts';
+import { clientAddressOf } from '../graph/endpoint-target.ts';
 import { indexTopology } from '../graph/topology-index.ts';
 import { shownKind } from '../model/control-plane/installer.ts';
 import {
@@ -57,6 +58,7 @@ const texts = localizedTexts({
   nowhere: 'no location',
   usual: '{value} (default)',
   notSet: 'not set',
+  stillUsed: 'none (clients still use {address})',
   ownGoal: 'its own goal (profile {profile})',
   named: '{kind} {name}',
 });
@@ -109,8 +111,10 @@ export class DiffDescriber {
   readonly #after: ReadonlyMap<string, TopologyElement>;
   readonly #clusters: Readonly<Record<'before' | 'after', Cluster>>;
   readonly #checks: Readonly<Record<'before' | 'after', Topology['checks']>>;
+  readonly #result: Topology;
 
   constructor(before: Topology, after: Topology) {
+    this.#result = after;
     this.#clusters = { before: before.cluster, after: after.cluster };
     this.#checks = { before: before.checks, after: after.checks };
     this.#before = elementsById(before);
@@ -267,6 +271,12 @@ export class DiffDescriber {
         return goal === undefined ? told[side] : message(texts.ownGoal, { profile });
       };
       return [{ ...told, before: profileLabel('before'), after: profileLabel('after') }];
+    }
+    if (owner === 'cluster' && change.field === 'endpoint' && change.after === '') {
+      // The setting is cleared when an endpoint takes over its value.
+      const address = clientAddressOf(indexTopology(this.#result));
+      const after = message(texts.stillUsed, { address });
+      if (address === change.before) return [{ ...this.#describeField(owner, change), after }];
     }
     if (propertyOf(owner, change.field)?.control !== 'kept-fields') {
       return [this.#describeField(owner, change)];
