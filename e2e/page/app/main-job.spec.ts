@@ -56,11 +56,11 @@ test('zones after hosts take their share, and leave the hosts that the user plac
   await buttonNamed(page, 'On the masters').click();
   const dropZone = () => canvas.dropFromPalette('zone', { x: 1250, y: 400 });
   await dropZone();
-  await expect(designer.toast('zone-a holds all 5 hosts.')).toBeVisible();
+  await expect(designer.toast('All 5 hosts moved to zone-a.')).toBeVisible();
   await canvas.carryFromPalette('zone', { x: 1250, y: 400 });
   await expect(verdict.root).toContainText('lb-2 and master-2 move to zone-b');
   await page.mouse.up();
-  await buttonNamed(page, 'Leave it empty').click();
+  await buttonNamed(page, 'Move back').click();
   await expect(canvas.shape('host', 'master-2')).toHaveAccessibleName(placedIn('zone', 'zone-a'));
   await designer.undoButton().click();
   await expect(buttonNamed(page, 'Move master-3 to a new zone')).toBeVisible();

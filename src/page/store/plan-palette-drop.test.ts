@@ -117,7 +117,7 @@ describe('a new location', () => {
   const onHost = { host: 'host-h', failureDomain: 'esx-1' };
 
   it.each([
-    ['zone-a takes all 3 hosts', sketched(3), zone, {}],
+    ['All 3 hosts move to zone-a', sketched(3), zone, {}],
     ['worker-1 moves to zone-a', sketched(1), zone, {}],
     ['5 hosts move to zone-b', sketched(10, 1), zone, {}],
     ['rack-1 moves to zone-b', inRack(), zone, onHost],
