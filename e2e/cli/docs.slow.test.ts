@@ -102,7 +102,7 @@ it('“What ‘survives’ means” accepts a loss, and answers a question', asy
 
 it('“Designer” repairs a pasted list', () => {
   save('shop.csv', blocksOf('designer', 'csv'));
-  expect(followed('designer')).toContain('“next”: Move cp-2 to esx-3. Then:');
+  expect(followed('designer')).toContain('“next”: Move cp-2 to esx-3. Verdict afterwards:');
 });
 
 it('“The bundle” installs five nodes, and adds a sixth', () => {

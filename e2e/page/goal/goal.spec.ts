@@ -71,7 +71,9 @@ test('the button shows its repair, and makes it in one step', async ({ unopened:
   const repair = verdict.root.getByRole('button', { name: /^Move master-\d to a new zone$/ });
   await repair.hover();
   await expect(designer.canvas.root).toContainText('zone-c');
-  await expect(page.getByRole('tooltip')).toContainText('Then: Survives any one host or zone');
+  await expect(page.getByRole('tooltip')).toContainText(
+    'Verdict afterwards: Survives any one host or zone',
+  );
   expect(await designer.topology()).toEqual(before);
   await repair.click();
   await expect(verdict.survives('zone')).toBeVisible();

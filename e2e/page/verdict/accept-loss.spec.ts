@@ -108,7 +108,7 @@ test.describe('on a small laptop', () => {
     await designer.judged();
     await verdict.choose(/ new zone/);
     await expect(verdict.survives('zone')).toBeVisible();
-    await expect(toasts).toHaveText([/^Changes made.*Undo$/]);
+    await expect(toasts).toHaveText([/^Applied this repair.*Undo$/]);
     await designer.openPanel('hosts');
     await expect(toasts).toHaveCount(0);
   });

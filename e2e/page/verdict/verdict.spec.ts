@@ -50,7 +50,7 @@ test('moving one of two load balancers to another zone solves the problem', asyn
   await designer.startFrom('bad-load-balancers-one-zone');
   await designer.openPanel('problems');
   // Both problems are about the loss of zone-a, so they share a row until it is open.
-  await expect(problems.of('failure-domain/zone-not-survived')).toContainText('+1');
+  await expect(problems.of('failure-domain/zone-not-survived')).toContainText('1 related');
   await expect(problems.of('lb/shared-domain')).toHaveCount(0);
   await problems.expand('failure-domain/zone-not-survived');
   await expect(problems.of('lb/shared-domain')).toHaveCount(1);

@@ -16,7 +16,7 @@ import { describeRepairOutcome } from '../../../verdict/advice/describe-repair.t
 import { useHoverPreview } from '../../platform/react/preview.ts';
 import styles from './verdict.module.css';
 
-const done: Localized = { en: 'Changes made: {changes}' };
+const done: Localized = { en: 'Applied this repair: {changes}' };
 
 /** A button in the verdict line. The main one has the primary style. */
 export function VerdictBarButton({
