@@ -9,7 +9,7 @@ export const endpointTerms: readonly WrittenTerm[] = [
     question: 'What is a VIP?',
     what: 'A virtual IP address that no single host owns. One load balancer holds it. If that one fails, another takes it over.',
     matters:
-      'Clients use one address, whichever load balancer is working. All hosts that can hold it must be in one layer-2 segment.',
+      'Clients use one address, whichever load balancer is working. The VIP moves by ARP, so all hosts that can hold it must be in one layer-2 network (VLAN). Pictures call this “one network”.',
     lost: 'Open connections break. New ones work again after about three seconds. If no host can hold the VIP, the API is unreachable.',
     sources: [sources.keepalived, sources.vrrp],
     related: ['vrrp', 'load-balancer', 'kube-vip'],
@@ -95,7 +95,7 @@ export const endpointTerms: readonly WrittenTerm[] = [
     id: 'forwards',
     name: 'Link: forwards to',
     question: 'What does a “forwards to” link mean?',
-    what: 'An endpoint or load balancer sends requests to this master. A dashed line means standby, used only when no active one works.',
+    what: 'An endpoint or load balancer sends requests to this master. A dashed line means standby, used only when no active one works. A thick line from the load balancers combines several links: each load balancer on the line forwards to each API server on the line.',
     matters:
       'Clients cannot use a master that nothing forwards to. Connect each load balancer to each master.',
     lost: 'The load balancer removes this master and uses the others.',
@@ -106,7 +106,7 @@ export const endpointTerms: readonly WrittenTerm[] = [
     id: 'stores-in',
     name: 'Link: stores in',
     question: 'What does a “stores in” link mean?',
-    what: 'The API server of this master stores its data in that etcd cluster or member.',
+    what: 'The API server of this master stores its data in that etcd cluster or member. In Mermaid, “external: all members” means that etcd is external, and each API server can use every member.',
     matters:
       'A master that can use all members keeps working when one fails. A stacked master uses only the member on its own host.',
     lost: 'A master that cannot reach an etcd member runs, but is unusable.',

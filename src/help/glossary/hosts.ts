@@ -9,7 +9,7 @@ export const hostTerms: readonly WrittenTerm[] = [
     question: 'What is a load balancer?',
     what: 'A program, here HAProxy or NGINX, that receives requests for the Kubernetes API and forwards each one to a working master.',
     matters:
-      'Clients and workers use one address, and masters can fail or be replaced behind it. A single load balancer is itself a single point of failure, so use two that share a VIP.',
+      'Clients and workers use one address, and masters can fail or be replaced behind it. A single load balancer is itself a single point of failure, so use two that share a VIP. In a verdict, “clients know only lb-1” means that clients connect to this host, and cannot switch to another.',
     lost: 'If another one takes over the VIP, clients see an interruption of a few seconds. If the last one fails, the API is unreachable from outside, but masters and running pods keep running.',
     sources: [sources.haClusters, sources.haproxy],
     related: ['vip', 'forwards', 'control-plane'],
@@ -21,7 +21,7 @@ export const hostTerms: readonly WrittenTerm[] = [
     what: 'A control plane node. It runs kube-apiserver, which handles every request, kube-controller-manager, which restores the desired state, and kube-scheduler, which picks a node for each pod.',
     matters:
       'With several masters, the API survives the loss of one. All API servers are active. Only one controller manager and one scheduler lead at a time, and others take over within about 15 seconds.',
-    lost: 'Without any master, running pods keep running, but nothing can be changed, scheduled or repaired.',
+    lost: 'Without any master, running pods keep running, but nothing can be changed, scheduled or repaired. In a simulation, “nothing new starts” means that no new pods start.',
     sources: [sources.components, sources.haClusters],
     related: ['load-balancer', 'etcd-cluster', 'stores-in'],
   },

@@ -28,7 +28,7 @@ export const ideaTerms: readonly WrittenTerm[] = [
   {
     id: 'tolerance',
     name: 'Failure tolerance',
-    question: 'What does “survives any 1 host” mean?',
+    question: 'What does “Survives any one host” mean?',
     what: 'Whichever single host fails, clients can still read and write through the API. The failure tolerance is the largest number for which this is true, found by checking every combination.',
     matters:
       'It is calculated separately for components, hosts, racks, zones and regions, because each can fail as a whole. Most clusters should survive the loss of any host. Critical ones should survive the loss of any zone.',
