@@ -33,7 +33,7 @@ export function columnWidths(
     ['address', width('address', 150, 20)],
   ]);
   const hasInterfaces = rows.some(({ cells }) => cells.interface !== undefined);
-  if (hasInterfaces) widths.set('interface', width('interface', 116, 20));
+  if (hasInterfaces) widths.set('interface', width('interface', 140, 20));
   // The location comes last, so that Tab leads from a name to its address.
   return widths.set('zone', Math.max(92, Math.min(longestPath, mostLetters / 2) * letter + 40));
 }
