@@ -66,6 +66,8 @@ function BundleBrowser({ bundle }: { readonly bundle: DesignBundle }): ReactNode
   const language = useLanguage();
   const dispatch = useDocument((state) => state.dispatch);
   const installer = useDocument((state) => state.topology.cluster.installer ?? 'kubeadm');
+  // With an installer such as Kubespray, only the load balancers have their own files.
+  const coversAll = useDocument((state) => state.topology.hosts.length === bundle.hosts.length);
   const [typed, setTyped] = useState('');
   const query = useDeferredValue(typed.trim());
   // A phone has room for the list or for one file.
@@ -98,7 +100,7 @@ function BundleBrowser({ bundle }: { readonly bundle: DesignBundle }): ReactNode
   return (
     <div className={styles['panel']} data-testid={testIds.configs}>
       <PanelFrame
-        title={t(bundle.hosts.length === 0 ? 'sizeAlone' : 'size', {
+        title={t(coversAll ? 'size' : 'sizeAlone', {
           files: bundle.files.length,
           hosts: bundle.hosts.length,
         })}
