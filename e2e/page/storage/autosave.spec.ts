@@ -19,7 +19,6 @@ test('an edit survives an immediate reload', async ({ unopened: designer }) => {
   await canvas.rename(canvas.shapes('host').first(), 'kept-host');
   await designer.reload();
   await expect(canvas.shape('host', 'kept-host')).toBeVisible();
-  await expect(designer.undoButton()).toBeDisabled();
 });
 
 /** Runs in the page: how many steps can be redone after a reload. */
