@@ -18,7 +18,7 @@ export const closingTexts = localizedTexts({
   deployed: 'Helm should end without an error. The next step shows whether the nodes become ready.',
   noChart:
     'If Helm cannot download the chart, check its access to the repository in the command, and repeat this step.',
-  notReady: 'If the wait times out, `kubectl describe node NAME` shows why a node is not ready.',
+  notReady: 'If the wait times out, {describe} shows why a node is not ready.',
   dnsNodes:
     'The last line that begins with `CoreDNS runs on:` should name two nodes, if two can run CoreDNS.',
   snapshot:

@@ -28,7 +28,7 @@ import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import { kubeadmResetCommand } from '../shell/nodes.ts';
 
 const texts = localizedTexts({
-  pass: 'Copy {files} from {first} to the other masters, because kubeadm does not do that.',
+  pass: 'Copy {files} from {first} to the other masters. They need the same content, but kubeadm does not copy it.',
   passed: 'The commands should print nothing.',
   notPassed:
     'After an error, do not join the masters yet. Check that {first} has each file, and repeat this step.',
@@ -53,6 +53,7 @@ const texts = localizedTexts({
   copyAgain:
     'The reset of a worker deletes the manifest of its proxy, so copy that worker’s files again.',
   connections: 'the required connections',
+  asForMasters: 'If a join fails, follow the advice for the masters.',
   workersToo: 'Join the workers in the same way. They can all join at once.',
   workers:
     'Join the workers. The commands put your values into a temporary copy of the join config, and pass it to kubeadm.',
@@ -62,7 +63,7 @@ const texts = localizedTexts({
   notReady: 'All nodes stay `NotReady` until you install the network plugin in step {plugin}.',
   proxyWorks: 'The output should end with `/etc/hosts is up to date`.',
   noProxy:
-    'If the commands end after five minutes without that line, the worker’s proxy reaches no master. `crictl ps -a` shows whether the proxy runs. Fix the cause, and run only the lines from `timeout` on again.',
+    'If the node has joined, but the commands end after five minutes without that line, the worker’s proxy does not run or reaches no master. Check it with `crictl ps -a`. Fix the cause, and run only the lines from `timeout` on again.',
 });
 
 type HostFiles = ReadonlyMap<string, unknown>;
@@ -155,7 +156,7 @@ export function joinNodesSteps(
           hasProxy && texts.proxy,
         ),
         expected: joinSentences(texts.workerJoined, notReady, hasProxy && texts.proxyWorks),
-        ifFails: [hasProxy && texts.noProxy, masters.length === 0 && notJoined],
+        ifFails: [hasProxy && texts.noProxy, masters.length === 0 ? notJoined : texts.asForMasters],
       },
       linesOf,
     ),

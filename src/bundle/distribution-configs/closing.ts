@@ -3,7 +3,7 @@ import {
   type DistributionId,
   type InventoryId,
 } from '../../design/model/control-plane/installer.ts';
-import { message, localizedTexts } from '../../design/model/message.ts';
+import { type Localized, message, localizedTexts } from '../../design/model/message.ts';
 import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
@@ -22,8 +22,11 @@ const texts = localizedTexts({
     'Install Helm on your computer, and check that {plugin} {version} supports your Kubernetes version. Then install the pod network.',
   ready:
     'kubectl should list every node. Errors are normal while the nodes start, and the command tries again.',
-  labelled: 'kubectl should list each node that gets a new label.',
+  labelled:
+    'kubectl should list each node that gets a new label. If the design has no zones or regions, there is nothing to label.',
   otherLabel: 'If a node keeps another label, the script tells you what to check.',
+  needsKubectl: 'You need kubectl on your computer.',
+  noPod: 'If a pod of CoreDNS does not start, {describe} shows why.',
   checkTitle: 'Check the result',
   check: 'Compare the labels and the CoreDNS pods with the design. The commands change nothing.',
   differs:
@@ -64,24 +67,33 @@ export function postInstallReadmeSteps(
   nodes: ClusterNodes,
   shell = onOwnComputer,
 ): ReadmeStep[] {
-  const { run, check } = postInstallSteps(clusterAccess(shell.variables, shell.through), {
+  const access = clusterAccess(shell.variables, shell.through);
+  const withCommand = (text: Localized, words: string) =>
+    message(text, { describe: inlineCode(access.kubectl(words)) });
+  const { run, check } = postInstallSteps(access, {
     // k3s, RKE2 and k0s keep their own scheduling rules for CoreDNS, because they restore them, and
     // on RKE2 and k0s a patch could block a rollout.
     dnsOptions: id === 'talos' || hasInventory(id) ? [] : ['--keep-rules'],
   });
   const [waitText, wait, labelText, label, spreadText, spread] = run;
-  const [, notSpread, compare] = check;
+  const [, , compare] = check;
   return [
     ...(hasInventory(id) ? [] : installPluginSteps(id, nodes, shell)),
     {
       title: closingTexts.spreadTitle,
       ...waitText,
       ...wait,
+      caution: shell.through === undefined && texts.needsKubectl,
       expected: texts.ready,
-      ifFails: closingTexts.notReady,
+      ifFails: withCommand(closingTexts.notReady, 'describe node NAME'),
     },
     { ...labelText, ...label, expected: texts.labelled, ifFails: texts.otherLabel },
-    { ...spreadText, ...spread, expected: closingTexts.dnsNodes, ifFails: notSpread.text },
+    {
+      ...spreadText,
+      ...spread,
+      expected: closingTexts.dnsNodes,
+      ifFails: withCommand(texts.noPod, '-n kube-system describe pods -l k8s-app=kube-dns'),
+    },
     {
       title: texts.checkTitle,
       text: texts.check,
