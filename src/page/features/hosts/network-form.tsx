@@ -161,7 +161,9 @@ export function NetworkForm({ onPreview, onSuggested }: NetworkFormProps): React
           // The key is the position, so that the field keeps the focus when its network changes.
           // oxlint-disable-next-line react/no-array-index-key
           <span key={at}>
-            {name !== undefined && <span aria-hidden>{name}</span>}
+            {name !== undefined && (
+              <span aria-hidden>{location === undefined ? name : gapLabel}</span>
+            )}
             <input
               ref={isTyped ? field : undefined}
               type="text"
