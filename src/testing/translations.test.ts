@@ -18,7 +18,7 @@ it('translations have the placeholders of their text', () => {
 });
 
 it('translations end like their text: with a full stop, a question mark or neither', () => {
-  const ends = (text: string): string | undefined => /(?:[.。？]|(?<!…)\?)$/.exec(text)?.[0];
+  const ends = (text: string): string | undefined => /(?:[.。？]|(?<!…)\?)(?=\**$)/.exec(text)?.[0];
   const same = new Map([
     ['.', '。'],
     ['?', '？'],

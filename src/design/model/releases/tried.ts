@@ -49,7 +49,7 @@ export const howFarTested: Localized = {
 
 const current = { release: '1.37.3' } as const;
 const fromReadme = { ...current, isFromReadme: true } as const;
-const earlier = (release: string) => ({ release, isEarlier: true }) as const;
+const earlierRun = (release: string) => ({ release, isEarlier: true }) as const;
 
 /** Add only a cluster that has run and passed, because the README of each bundle relies on this list. */
 export const playedClusters: readonly PlayedCluster[] = [
@@ -58,13 +58,13 @@ export const playedClusters: readonly PlayedCluster[] = [
   { ...fromReadme, design: 'nginx-external-etcd', traits: ['vip', 'nginx', 'external-etcd'] },
   { ...fromReadme, design: 'node-proxies', traits: ['node-proxy'] },
   { ...fromReadme, design: 'dns-name', traits: ['dns'] },
-  { ...earlier('1.37.3'), design: 'one-master', traits: ['direct'] },
-  { ...earlier('1.37.3'), design: 'dns-name', traits: ['dns'] },
-  { ...earlier('1.32.3'), design: 'vip-on-masters-older', traits: ['balancer-on-master'] },
-  { ...earlier('1.33.4'), design: 'external-etcd', traits: ['external-etcd'] },
-  { ...earlier('1.33.4'), design: 'node-proxies', traits: ['node-proxy'] },
+  { ...earlierRun('1.37.3'), design: 'one-master', traits: ['direct'] },
+  { ...earlierRun('1.37.3'), design: 'dns-name', traits: ['dns'] },
+  { ...earlierRun('1.32.3'), design: 'vip-on-masters-older', traits: ['balancer-on-master'] },
+  { ...earlierRun('1.33.4'), design: 'external-etcd', traits: ['external-etcd'] },
+  { ...earlierRun('1.33.4'), design: 'node-proxies', traits: ['node-proxy'] },
   {
-    ...earlier('1.33.4'),
+    ...earlierRun('1.33.4'),
     design: 'bank',
     traits: ['external-lb', 'mirrors', 'http-proxy', 'company-ca', 'encryption', 'audit-log'],
   },

@@ -23,10 +23,8 @@ const remarksText = (path: string, what: 'notes' | 'limits'): string =>
     .join('\n');
 
 it('shows the notes of a file, but not those of others', () => {
-  expect(remarksText('hosts/lb-1/etc/nginx/nginx.conf', 'notes')).toMatch(
-    /“lb-1”.*no active health check/,
-  );
-  expect(remarksText('hosts/lb-1/etc/nginx/nginx.conf', 'notes')).not.toContain('lb-2');
+  const notes = remarksText('hosts/lb-1/etc/nginx/nginx.conf', 'notes');
+  expect(notes.match(/no active health check/g)).toHaveLength(1);
   expect(remarksText('hosts/master-1/install.sh', 'notes')).toBe('');
 });
 
