@@ -162,7 +162,9 @@ export function NetworkForm({ onPreview, onSuggested }: NetworkFormProps): React
           // oxlint-disable-next-line react/no-array-index-key
           <span key={at}>
             {name !== undefined && (
-              <span aria-hidden>{location === undefined ? name : gapLabel}</span>
+              <span aria-hidden>
+                {group?.location === undefined ? name : t('network.optional', { name })}
+              </span>
             )}
             <input
               ref={isTyped ? field : undefined}
