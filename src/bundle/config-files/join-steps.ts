@@ -49,6 +49,8 @@ const texts = localizedTexts({
   notJoined:
     'If the shell says that `TOKEN`, `HASH` or `KEY` is not set, repeat step {values} in this shell. If kubeadm times out, check that the token has not expired, and that your firewalls allow {connections}.',
   reset: 'If kubeadm has failed halfway, run {reset} on that node only, before you try again.',
+  namesAgain:
+    'Then repeat step {names} there, so that the API’s name no longer points at the node itself.',
   passAgain: 'After the reset of a master, repeat step {pass} too.',
   copyAgain:
     'The reset of a worker deletes the manifest of its proxy, so copy that worker’s files again.',
@@ -100,6 +102,8 @@ export function joinNodesSteps(
     }),
     joinSentences(
       message(texts.reset, { reset: inlineCode(kubeadmResetCommand(hasEtcdService)) }),
+      anyHas(others, joinedHostsFragment) &&
+        message(texts.namesAgain, { names: numberOf('names') }),
       numberOf('pass') > 0 && message(texts.passAgain, { pass: numberOf('pass') }),
       hasProxy && texts.copyAgain,
     ),
