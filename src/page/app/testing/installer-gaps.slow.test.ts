@@ -111,7 +111,7 @@ it('exports no second kube-vip, which would share the lease of the first', () =>
 it('numbers the user’s own task after the installation that undoes it', () => {
   const { files } = buildBundle(designs.dns, { language: 'en' });
   expect(files.find(({ path }) => path === 'README.md')?.content).toMatch(
-    /kk create.*\n```\n\n\d+\. \*\*Your own task.*\/etc\/hosts/,
+    /kk create.*\n(?:(?!\d+\. ).*\n)*\d+\. \*\*Your own task.*\/etc\/hosts/,
   );
 });
 
