@@ -91,26 +91,32 @@ function planStep(
 it('stores no network that the user did not type or see on the button', () => {
   // All actions but `address` and `drag` can store a network.
   const stored = countCases(5);
-  const starts = fc.tuple(
-    fc.constantFrom(1, 3),
-    fc.nat(5),
-    fc.constantFrom('', '10.42.17.9', '10.42.71.9'),
+  const starts = fc.oneof(
+    fc
+      .tuple(fc.constantFrom(1, 3), fc.nat(5), fc.constantFrom('', '10.42.17.9', '10.42.71.9'))
+      .map((each) => sketch(...each)),
+    fc
+      .constantFrom('stacked', 'stacked-3-zones', 'lb-on-masters', 'cloud-3-zones')
+      .map((id) => templateById(id)!.build()),
   );
   fc.assert(
     fc.property(starts, fc.array(anyStep, { minLength: 6, maxLength: 8 }), (start, steps) => {
-      let design = sketch(...start);
+      let design = start;
       for (const step of steps) {
         const index = indexTopology(design);
         const [seen, ...commands] = tryPlan(() => planStep(index, step)).plan ?? [''];
-        const old = new Set(design.network.hostSubnets.map(({ cidr }) => cidr));
+        const old = new Set(['', ...design.network.hostSubnets.map(({ cidr }) => cidr)]);
         design = runCommands(design, ...commands);
-        for (const { cidr } of design.network.hostSubnets.filter((each) => !old.has(each.cidr))) {
+        for (const { cidr, stretched } of design.network.hostSubnets.filter(
+          (each) => !old.has(each.cidr),
+        )) {
           stored(step.action);
           expect(seen).toContain(cidr);
+          expect(stretched).toBe(false);
         }
       }
     }),
-    { numRuns: 150 },
+    { numRuns: 300 },
   );
 });
 

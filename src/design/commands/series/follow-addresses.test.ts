@@ -159,7 +159,10 @@ describe('a typed network', () => {
     expect(realNetworksOf(indexTopology(design))).toEqual([
       { cidr: '10.0.0.0/24', declared: true },
     ]);
-    expect(design.network.hostSubnets).toEqual([{ cidr: '10.0.0.0/24', stretched: true }]);
+    expect(design.network.hostSubnets).toEqual([
+      { cidr: '10.0.0.0/24', stretched: false },
+      { cidr: '', stretched: true },
+    ]);
     expect(shownNames(design)).toContain('cp1 (cp2) (cp3)');
   });
 

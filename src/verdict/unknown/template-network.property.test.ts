@@ -1,0 +1,134 @@
+/** A template assumes one network across its zones. That must not become the user's statement. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { addressGroups, fillAddresses } from '../../design/commands/elements/fill-addresses.ts';
+import { planNetworkMove } from '../../design/commands/elements/move-network.ts';
+import { addressCellCommand } from '../../design/commands/series/typed-address.ts';
+import {
+  groupsWithoutNetwork,
+  planTypedNetwork,
+} from '../../design/commands/series/typed-network.ts';
+import { hostsInForeignNetwork } from '../../design/graph/host-networks.ts';
+import { indexWithoutAssumptions } from '../../design/graph/stated.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { templateById } from '../../design/model/templates/registry.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { conditionalVerdictText } from '../../testing/open-verdict.ts';
+import { runCommands } from '../../testing/run-commands.ts';
+import { typeAddress } from '../../testing/sketch.ts';
+import { judge } from '../judge/judge.ts';
+
+const colourOf = (design: Topology) => judge(indexTopology(design)).colour;
+
+/** The ways in which a user enters an address. */
+const entries = {
+  typed: (design, id, address) => typeAddress(design, id, address),
+  prefixed: (design, id, address) => typeAddress(design, id, `${address}/24`),
+  pasted: (design, id, address) =>
+    runCommands(design, addressCellCommand(indexTopology(design), id, address)),
+} satisfies Record<string, (design: Topology, id: string, address: string) => Topology>;
+
+function typeHostSubnet(design: Topology, cidr: string): Topology {
+  const index = indexTopology(design);
+  const [group] = groupsWithoutNetwork(index);
+  return group ? runCommands(design, planTypedNetwork(index, group, cidr).command) : design;
+}
+
+/**
+ * A template whose VIP and load balancers are in the /24 of the first zone, entered in any way and
+ * order. If `isRouted`, the other hosts of each zone have their own /24.
+ */
+const anyFilledTemplate = (isRouted: boolean): fc.Arbitrary<Topology> =>
+  fc
+    .record({
+      id: fc.constantFrom('stacked-3-zones', 'stacked-5-2-2-1', 'external-5-5-3-zones'),
+      // The template's example is 10.0.0.0/24.
+      range: fc.constantFrom('10.0', '10.4'),
+      first: fc.nat(20),
+      movesExample: fc.boolean(),
+      hostSubnetAt: fc.constantFrom(0, 1, undefined),
+      ways: fc.array(fc.constantFrom('typed', 'prefixed', 'pasted'), { minLength: 1 }),
+    })
+    .map(({ id, range, first, movesExample, hostSubnetAt, ways }) => {
+      let design = templateById(id)!.build();
+      const cidr = `${range}.0.0/24`;
+      if (movesExample)
+        design = runCommands(
+          design,
+          planNetworkMove(indexTopology(design), '10.0.0.0/24', cidr).command,
+        );
+      const zones = design.failureDomains.filter(({ kind }) => kind === 'zone');
+      const rows = [
+        { id: design.endpoints[0]!.id, zone: 0 },
+        ...design.hosts.map((host) => ({
+          id: host.id,
+          zone:
+            isRouted && !host.name.startsWith('lb')
+              ? zones.findIndex((each) => each.id === host.failureDomain)
+              : 0,
+        })),
+      ];
+      for (const at of rows.keys()) {
+        const row = rows[(first + at) % rows.length]!;
+        if (at === hostSubnetAt) design = typeHostSubnet(design, cidr);
+        const enterAddress = entries[ways[at % ways.length]!];
+        design = enterAddress(design, row.id, `${range}.${row.zone}.${120 + 7 * at}`);
+      }
+      return design;
+    });
+
+it('asks about the VIP if the masters of each zone have their own network', () => {
+  fc.assert(
+    fc.property(anyFilledTemplate(true), (design) => {
+      expect(design.network.hostSubnets.filter((each) => each.stretched && each.cidr)).toEqual([]);
+      expect(conditionalVerdictText(design)).toContain('by ARP');
+    }),
+    { numRuns: 60 },
+  );
+});
+
+it('asks nothing if all hosts are in one network', () => {
+  fc.assert(
+    fc.property(anyFilledTemplate(false), (design) => {
+      expect(colourOf(design)).toBe('green');
+    }),
+    { numRuns: 60 },
+  );
+});
+
+/** A template whose masters are in 10.4.N.0/24, with N from `thirds`. */
+const withMastersIn = (id: string, thirds: readonly number[]): Topology =>
+  thirds.reduce(
+    (design, third, at) => entries.pasted(design, `host-master-${at + 1}`, `10.4.${third}.5${at}`),
+    templateById(id)!.build(),
+  );
+
+describe('fillAddresses', () => {
+  const fillOtherHosts = (thirds: readonly number[]): Topology => {
+    const index = indexTopology(withMastersIn('stacked-3-zones', thirds));
+    const command = fillAddresses(index, addressGroups(index, false)[0]!, '10.4.1.0/24');
+    return runCommands(index.topology, command);
+  };
+
+  it('marks the network as stretched only if all hosts are in it', () => {
+    const hostSubnets = [{ cidr: '10.4.1.0/24', stretched: true }];
+    expect(fillOtherHosts([1]).network.hostSubnets).toEqual(hostSubnets);
+    expect(colourOf(fillOtherHosts([1, 2, 3]))).toBe('amber');
+  });
+
+  it('leaves it to the user to mark the network of one zone as stretched', () => {
+    const patch = { hostSubnets: [{ cidr: '10.4.1.0/24', stretched: true }] };
+    const command = { type: 'update-settings', part: 'network', patch } as const;
+    expect(colourOf(runCommands(fillOtherHosts([1, 2, 3]), command))).toBe('green');
+  });
+});
+
+it('finds a master in the network of another site', () => {
+  const { hosts, failureDomains } = templateById('stacked-5-2-2-1')!.build();
+  const thirds = hosts
+    .filter(({ name }) => name.startsWith('master'))
+    .map(({ failureDomain }) => 16 * failureDomains.findIndex(({ id }) => id === failureDomain));
+  const design = withMastersIn('stacked-5-2-2-1', thirds.with(0, Math.max(...thirds)));
+  const found = hostsInForeignNetwork(indexWithoutAssumptions(indexTopology(design)));
+  expect([...found.keys()].map(({ name }) => name)).toEqual(['master-1']);
+});
