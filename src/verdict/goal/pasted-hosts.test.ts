@@ -1,12 +1,15 @@
 import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { virtualIps } from '../../design/graph/virtual-ips.ts';
 import { renderMessage } from '../../design/model/message.ts';
+import { conditionalVerdictText } from '../../testing/open-verdict.ts';
 import { chooseDesigns } from './choose.ts';
 import { describeHostRoles } from './describe-hosts.ts';
 import { usualGoal, type Goal } from './goal.ts';
 import { withPastedHosts } from './pasted-hosts.ts';
 
-function goalFrom(text: string): Goal {
-  const pasted = withPastedHosts(usualGoal, text);
+function goalFrom(text: string, goal = usualGoal): Goal {
+  const pasted = withPastedHosts(goal, text);
   if (!pasted.ok) throw new Error(renderMessage(pasted.message, 'en'));
   return pasted.goal;
 }
@@ -52,3 +55,18 @@ it.each(['', '1.2.3.4', Array.from({ length: 9 }, (_, n) => `h${n},10.0.0.${n},z
     expect(pasted.ok ? '' : renderMessage(pasted.message, 'en')).not.toBe('');
   },
 );
+
+it('keeps the answer that the zones are routed, even within one /24', () => {
+  const list = 'a1 10.4.1.11 fra\nb1 10.4.1.71 muc\nc1 10.4.1.141 ber';
+  expect(goalFrom(list).sharedNetwork).toBe(true);
+  const [recommended] = chooseDesigns(goalFrom(list, { ...usualGoal, sharedNetwork: false }));
+  expect(virtualIps(indexTopology(recommended!.design))).toEqual([]);
+});
+
+it('widens no subnet of a zone around an address of another zone', () => {
+  const list =
+    'a1 10.4.1.11 fra\na2 10.4.65.13 fra\nb1 10.4.65.11 muc\nb2 10.4.65.12 muc\nc1 10.4.129.11 ber';
+  const { design } = chooseDesigns(goalFrom(list)).find((each) => each.design.hosts.length === 5)!;
+  expect(design.network.hostSubnets.filter(({ cidr }) => cidr !== '')).toEqual([]);
+  expect(conditionalVerdictText(design)).toContain('if a2 gets an address of fra');
+});
