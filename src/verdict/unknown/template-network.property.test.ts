@@ -28,6 +28,11 @@ const entries = {
     runCommands(design, addressCellCommand(indexTopology(design), id, address)),
 } satisfies Record<string, (design: Topology, id: string, address: string) => Topology>;
 
+function fillOpenAddresses(design: Topology, cidr: string): Topology {
+  const index = indexTopology(design);
+  return runCommands(design, fillAddresses(index, addressGroups(index, false)[0]!, cidr));
+}
+
 function typeHostSubnet(design: Topology, cidr: string): Topology {
   const index = indexTopology(design);
   const [group] = groupsWithoutNetwork(index);
@@ -46,10 +51,12 @@ const anyFilledTemplate = (isRouted: boolean): fc.Arbitrary<Topology> =>
       range: fc.constantFrom('10.0', '10.4'),
       first: fc.nat(20),
       movesExample: fc.boolean(),
+      // The step at which `edit --do addresses` fills the other hosts of a flat network.
+      fillAt: isRouted ? fc.constant(undefined) : fc.constantFrom(0, 1, 2, undefined),
       hostSubnetAt: fc.constantFrom(0, 1, undefined),
       ways: fc.array(fc.constantFrom('typed', 'prefixed', 'pasted'), { minLength: 1 }),
     })
-    .map(({ id, range, first, movesExample, hostSubnetAt, ways }) => {
+    .map(({ id, range, first, movesExample, fillAt, hostSubnetAt, ways }) => {
       let design = templateById(id)!.build();
       const cidr = `${range}.0.0/24`;
       if (movesExample)
@@ -71,6 +78,7 @@ const anyFilledTemplate = (isRouted: boolean): fc.Arbitrary<Topology> =>
       for (const at of rows.keys()) {
         const row = rows[(first + at) % rows.length]!;
         if (at === hostSubnetAt) design = typeHostSubnet(design, cidr);
+        if (at === fillAt) return fillOpenAddresses(design, cidr);
         const enterAddress = entries[ways[at % ways.length]!];
         design = enterAddress(design, row.id, `${range}.${row.zone}.${120 + 7 * at}`);
       }
@@ -104,11 +112,8 @@ const withMastersIn = (id: string, thirds: readonly number[]): Topology =>
   );
 
 describe('fillAddresses', () => {
-  const fillOtherHosts = (thirds: readonly number[]): Topology => {
-    const index = indexTopology(withMastersIn('stacked-3-zones', thirds));
-    const command = fillAddresses(index, addressGroups(index, false)[0]!, '10.4.1.0/24');
-    return runCommands(index.topology, command);
-  };
+  const fillOtherHosts = (thirds: readonly number[]): Topology =>
+    fillOpenAddresses(withMastersIn('stacked-3-zones', thirds), '10.4.1.0/24');
 
   it('marks the network as stretched only if all hosts are in it', () => {
     const hostSubnets = [{ cidr: '10.4.1.0/24', stretched: true }];
