@@ -67,11 +67,12 @@ test('the main job, while an agent, an editor, git and a second browser change t
     await agent.call('design', { file, remove: ['lb-2'] });
     await expect(changes.rows).toHaveCount(1);
     await agent.call('design', { file, vip: '10.0.0.9' });
-    await expect(changes.rows).toHaveCount(2);
+    // The VIP also confirms the example subnet, which is the third row.
+    await expect(changes.rows).toHaveCount(3);
     await expect(changes.line).toContainText(
       /Survives any one host or zone.*Fails if lb-1 is lost/,
     );
-    await changes.decideAll('undoAll.both');
+    await changes.decideAll('undoAll.all');
     await expect.poll(copy.read).toBe(mine);
     expect((await agent.call('design', { file })).text).toContain('The user has');
   } finally {
