@@ -1,5 +1,5 @@
 import type { DBSchema } from 'idb';
-import type { History } from '../../design/commands/history.ts';
+import { historyLimit, type History } from '../../design/commands/history.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { holdSameDesign } from '../../design/persistence/canonical-text.ts';
@@ -22,7 +22,7 @@ interface HistorySchema extends DBSchema {
 }
 
 /** Number of designs whose steps are stored, and of steps in each direction. */
-const most = { designs: 10, steps: 50 };
+const most = { designs: 10, steps: historyLimit };
 
 const database = lazyDatabase<HistorySchema>('quorate-history', (db) => {
   db.createObjectStore('steps', { keyPath: 'designId' }).createIndex('savedAt', 'savedAt');
@@ -30,7 +30,7 @@ const database = lazyDatabase<HistorySchema>('quorate-history', (db) => {
 
 /**
  * Stores the undo steps of a design in this browser. IndexedDB keeps the parts that steps share only
- * once, so 50 steps are little larger than the design.
+ * once, so all steps are little larger than the design.
  */
 export async function saveUndoSteps(
   designId: string,
