@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage, verbatim } from '../../design/model/message.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { planBalancerKind } from '../../verdict/advice/balancer-kind.ts';
+import { planSwitchOption } from '../../verdict/advice/switches/switch-options.ts';
 import { deletedHostsMessage } from './deleted-hosts-message.ts';
 import { createDocumentStore } from './document-store.ts';
 
@@ -47,7 +47,7 @@ it('names only the addresses of hosts that become appliances', () => {
   const design = topology().zones(2).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
   const store = createDocumentStore('a', design);
   const was = store.getState();
-  was.dispatch(planBalancerKind(indexTopology(design), 'external')!);
+  was.dispatch(planSwitchOption(indexTopology(design), [], 'software', 'external', [])!.command);
   expect(renderMessage(deletedHostsMessage(was, store.getState())!, 'en')).toMatch(
     /^Quorate stores no address .* 10\.0\.0\.11, 10\.0\.0\.12\.$/,
   );

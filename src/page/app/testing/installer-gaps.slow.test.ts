@@ -90,9 +90,7 @@ it.each(['kubeVip', 'externalEtcd', 'evenEtcd', 'ipInIp', 'dns'] as const)(
 );
 
 it('marks kube-vip in the chooser for kubeasz, and recommends something else', () => {
-  const [choice] = loadBalancingChoices(indexTopology(designFor('kubeasz', nodes())), undefined, [
-    'kubeVip',
-  ]);
+  const [choice] = loadBalancingChoices(indexTopology(designFor('kubeasz', nodes())), ['kubeVip']);
   expect(choice).toMatchObject({ isRecommended: false, mark: { colour: 'amber' } });
   expect(say(choice!.mark.sentence)).toContain('kubeasz does not install kube-vip');
 });

@@ -120,9 +120,7 @@ export class LineUser {
     if (buttons.are === 'front') {
       const usual = recommendedLoadBalancing(this.index);
       const kinds = usual === undefined ? [] : [usual];
-      return loadBalancingChoices(this.index, undefined, kinds).filter(
-        (each) => each.isRecommended,
-      );
+      return loadBalancingChoices(this.index, kinds).filter((each) => each.isRecommended);
     }
     const { acceptance, otherRepairs: [other] = [] } = this.assessment;
     if (buttons.are === 'problems' && acceptance && !other) return [acceptance];

@@ -1,0 +1,68 @@
+import type { DesignDraft } from '../../../design/commands/draft.ts';
+import { areBalancersOnMasters } from '../../../design/commands/layers/front-names.ts';
+import type { FrontKind } from '../../../design/commands/layers/front.ts';
+import { addComponentToHost } from '../../../design/commands/layers/grow.ts';
+import { setCloud } from '../../../design/commands/layers/set-cloud.ts';
+import { removeWithHosts } from '../../../design/commands/layers/shrink.ts';
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import type { Cloud } from '../../../design/model/network/environment.ts';
+import { hasDevices } from '../../../design/model/schema/endpoint-traits.ts';
+import { applyLoadBalancingChoice } from '../choose-front.ts';
+
+export interface FrontVariant {
+  /** A switch to make first, because `dnsChecked` neither adds nor removes load balancers. */
+  readonly via?: 'dns' | 'dnsMasters';
+  readonly cloud?: Cloud;
+}
+
+/**
+ * The page's ordinary switch to `front`. Unlike in `quorate edit`, `pair` always means load
+ * balancers on their own hosts, and appliances keep the locations of the hosts that they replace.
+ * @param only ID of the endpoint to replace, if the others must stay
+ */
+export function switchFront(
+  draft: DesignDraft,
+  front: FrontKind,
+  { via, cloud }: FrontVariant = {},
+  only?: string,
+): void {
+  const before = draft.index;
+  const at = before.topology.endpoints.findIndex(({ id }) => id === only);
+  const wasOnMasters = areBalancersOnMasters(before);
+  if (front === 'pair' && wasOnMasters && only === undefined)
+    removeWithHosts(draft, before.loadBalancers);
+  if (via !== undefined) applyLoadBalancingChoice(draft, via, only);
+  // Adds only the missing load balancers, because `onMasters` would replace the existing ones.
+  const stays = front === 'onMasters' && wasOnMasters;
+  for (const { host } of stays ? before.controlPlanes : [])
+    if (!before.loadBalancers.some((each) => each.host === host))
+      addComponentToHost(draft, host, 'load-balancer');
+  applyLoadBalancingChoice(draft, stays ? 'pair' : front, draft.index.topology.endpoints[at]?.id);
+  if (cloud !== undefined) setCloud(draft, cloud);
+  if (wasOnMasters !== areBalancersOnMasters(draft.index)) keepBalancerSettings(draft, before);
+  keepDeviceLocations(draft, before);
+}
+
+/** Gives load balancers that moved onto or off the masters the settings of the former ones. */
+function keepBalancerSettings(draft: DesignDraft, before: TopologyIndex): void {
+  const [former] = before.loadBalancers;
+  if (former === undefined) return;
+  const individual = ['id', 'kind', 'host', 'name', 'priority', 'faults'];
+  // On a master, the API server's port is taken.
+  if (former.port === before.topology.cluster.apiServerPort) individual.push('port');
+  const settings = Object.entries(former).filter(([name]) => !individual.includes(name));
+  for (const { id } of draft.index.loadBalancers)
+    draft.patch('components', id, Object.fromEntries(settings));
+}
+
+function keepDeviceLocations(draft: DesignDraft, before: TopologyIndex): void {
+  const places = new Map(before.topology.hosts.map((host) => [host.name, host.failureDomain]));
+  for (const { id, devices } of draft.index.topology.endpoints.filter(hasDevices)) {
+    if (before.endpoints.get(id)?.kind === 'external-lb') continue;
+    const placed = devices.map((each) => {
+      const failureDomain = places.get(each.name);
+      return failureDomain === undefined ? each : { ...each, failureDomain };
+    });
+    draft.patch('endpoints', id, { devices: placed });
+  }
+}
