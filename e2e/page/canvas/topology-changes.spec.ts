@@ -18,10 +18,8 @@ test('etcd moves at once, as one step, and deleted hosts are named', async ({
   await inspector.choose('etcd-cluster.placement', { value: 'stacked' });
   await expect(canvas.shape('host', 'etcd-3')).toHaveCount(0);
   await expect(verdict.survives('zone')).toBeVisible();
-  const notice = designer.page.getByText('Deleted hosts etcd-1, etcd-2 and etcd-3.', {
-    exact: true,
-  });
-  await notice.locator('xpath=ancestor::li[1]').getByRole('button', { name: 'Undo' }).click();
+  const notice = designer.toast('Removed the hosts etcd-1, etcd-2, etcd-3.');
+  await notice.getByRole('button', { name: 'Undo' }).click();
   await expect(canvas.shape('host', 'etcd-3')).toBeVisible();
   await designer.undoButton().click();
   expect(await designer.topology()).toEqual(before);

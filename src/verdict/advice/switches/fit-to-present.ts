@@ -2,7 +2,7 @@
 import { adaptToInstaller } from '../../../design/commands/after-edit/adapt-to-installer.ts';
 import { hostNameFor } from '../../../design/commands/elements/new-names.ts';
 import { firstFreeAddress } from '../../../design/commands/parts/proposed-addresses.ts';
-import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { subnetOf } from '../../../design/graph/virtual-ips.ts';
 import {
   followedInterfaceEntry,
@@ -13,12 +13,16 @@ import {
 import {
   followedNameEntry,
   hasOwnName,
+  isFollowedName,
   isListedExample,
   namedElementsOf,
   newHostNameEntry,
 } from '../../../design/model/checks/suggested-names.ts';
+import { idsIn } from '../../../design/model/ids.ts';
+import { devicesIn } from '../../../design/model/load-balancing/devices.ts';
 import { cidrContains, ipFamily } from '../../../design/model/network/ip.ts';
 import type { Component, Endpoint, Host, Topology } from '../../../design/model/topology.ts';
+import { groupBy } from '../../../design/model/utils/group-by.ts';
 import { sameValue } from '../../../design/model/utils/same-value.ts';
 import type { Replay } from './replay-edits.ts';
 
@@ -52,100 +56,141 @@ export function fitToPresent(
   ordinary: Topology,
 ): { readonly topology: Topology; readonly outdated: readonly string[] } {
   const present = designs.at(-1)!;
-  const [then, now] = [indexTopology(earlier), indexTopology(present)];
-  let design = fitToInstaller(replayed, earlier, designs, ordinary);
-  const examples = new Set(present.checks.examples);
-  const outdated = new Set<string>();
-  const patch = (id: string, values: object): void => {
-    const patched = <Each extends Element>(each: Each): Each =>
-      each.id === id ? { ...each, ...values } : each;
-    const { hosts, endpoints } = design;
-    design = { ...design, hosts: hosts.map(patched), endpoints: endpoints.map(patched) };
-  };
-  const all = [...design.hosts, ...design.endpoints];
-  const returning = all.filter((each) => !sameValue(each, now.elements.get(each.id)));
-  /** A later element that has taken a name or an address. */
-  const rivalWith = (has: (each: Element) => boolean): Element | undefined =>
-    all.find((each) => {
-      const old = then.elements.get(each.id) as Element | undefined;
-      return has(each) && !returning.includes(each) && !(old && has(old));
-    });
-
-  for (const each of returning) {
+  const values = new ReturningValues(
+    fitToInstaller(replayed, earlier, designs, ordinary),
+    earlier,
+    present,
+  );
+  for (const each of values.returning) {
     const [source, seen] = lastSeen(designs, each);
-    for (const entry of exampleEntriesOf(each, seen, source, present)) examples.add(entry);
     const [entered] = 'address' in each ? addressesOf(ordinary.endpoints[0]) : [];
     const isOpen = addressesOf(each).every((address) => isExample(source, address));
-    if (entered !== undefined && isOpen && !isExample(ordinary, entered)) {
-      patch(each.id, { address: entered });
-      continue;
-    }
-    // Of two elements with one address or name, a suggestion gives way. If the user has typed the
-    // value again, the returning element does.
-    for (const address of addressesOf(each)) {
-      const wasTyped = !isExample(source, address);
-      const rival = rivalWith((other) => addressesOf(other).includes(address));
-      const keeps = wasTyped && (rival === undefined || isExample(present, address));
-      const isReal = keeps && !isRenumbered(address, earlier, present);
-      if (wasTyped && !isReal) outdated.add(each.id);
-      if (isReal) examples.delete(address);
-      else if (rival === undefined) examples.add(address);
-      if (rival === undefined) continue;
-      const loser = keeps ? rival : each;
-      const index = indexTopology(design);
-      const free = firstFreeAddress(index, subnetOf(index, address)?.cidr ?? '') ?? '';
-      const addresses = addressesOf(loser).map((other) => (other === address ? free : other));
-      patch(
-        loser.id,
-        'address' in loser ? { address: free } : { addresses: addresses.filter(Boolean) },
-      );
-      examples.add(free);
-    }
-    const namesake = rivalWith((other) => 'addresses' in other && other.name === each.name);
-    if (namesake === undefined || !('addresses' in each)) continue;
-    const loser = hasOwnName(present, namesake) ? each : namesake;
-    const name = hostNameFor(design, each.name);
-    patch(loser.id, { name });
-    examples.add(followedNameEntry(name));
-    if (loser === each) outdated.add(each.id);
-    else if (hasOwnName(source, seen))
-      for (const entry of [followedNameEntry, newHostNameEntry]) examples.delete(entry(each.name));
+    if (entered !== undefined && isOpen && !isExample(ordinary, entered))
+      values.patch(each, { address: entered });
+    else for (const address of addressesOf(each)) values.fitAddress(each, address, source);
+    if ('addresses' in each) values.fitHost(each as Host, seen as Host, source);
   }
-  // Keeps the suggested names of returning devices suggestions.
-  const names = new Set(namedElementsOf(present).map(({ name }) => name));
-  for (const { name } of namedElementsOf(earlier))
-    if (!names.has(name) && isListedExample(earlier, followedNameEntry(name)))
-      examples.add(followedNameEntry(name));
+  const { design, examples, outdated } = values;
   const topology = withExampleValues(withFollowers(design, replayed, earlier, present), examples);
   const named = [...topology.hosts, ...topology.endpoints].filter(({ id }) => outdated.has(id));
   return { topology, outdated: named.map(({ name }) => name) };
 }
 
-/** The entries that `checks.examples` needs for the name and interface of a returning element. */
-function exampleEntriesOf(each: Element, seen: Element, source: Topology, present: Topology) {
-  const entriesOf = (host: Host): string[] => [
-    host.interface,
-    followedInterfaceEntry(host),
-    followedNameEntry(host.name),
-    newHostNameEntry(host.name),
-  ];
-  if (!('addresses' in each)) return [];
-  const [old, values] = [entriesOf(seen as Host), networkValuesOf(present)];
-  return entriesOf(each as Host).filter(
-    (entry, at) => isListedExample(source, old[at]!) && !values.has(entry),
-  );
+/**
+ * Decides the names and addresses of the returning hosts and endpoints, and which are suggestions.
+ * If a later element has taken a value, the one with a suggestion gives way. If the user has typed
+ * the value for both, the returning element gives way.
+ */
+class ReturningValues {
+  design: Topology;
+  readonly returning: readonly Element[];
+  /** The entries of `checks.examples`. */
+  readonly examples: Set<string>;
+  /** The ids of the returning elements that lose a typed value. */
+  readonly outdated = new Set<string>();
+  readonly #staying: readonly Element[];
+  readonly #earlier: TopologyIndex;
+  readonly #present: Topology;
+
+  constructor(design: Topology, earlier: Topology, present: Topology) {
+    const { elements } = indexTopology(present);
+    const all = [...design.hosts, ...design.endpoints];
+    this.returning = all.filter((each) => !sameValue(each, elements.get(each.id)));
+    this.#staying = all.filter((each) => !this.returning.includes(each));
+    [this.design, this.#earlier, this.#present] = [design, indexTopology(earlier), present];
+    const devices = Array.from(devicesIn(earlier).values(), ({ name }) => name)
+      .filter((name) => isFollowedName(earlier, name))
+      .filter((name) => !namedElementsOf(present).some((each) => each.name === name));
+    this.examples = new Set([
+      ...(present.checks.examples ?? []),
+      ...devices.map(followedNameEntry),
+    ]);
+  }
+
+  patch({ id }: Element, values: object): void {
+    const patched = <Each extends Element>(each: Each): Each =>
+      each.id === id ? { ...each, ...values } : each;
+    const { hosts, endpoints } = this.design;
+    this.design = { ...this.design, hosts: hosts.map(patched), endpoints: endpoints.map(patched) };
+  }
+
+  /** @param source the last design in which `element` had `address` */
+  fitAddress(element: Element, address: string, source: Topology): void {
+    const wasTyped = !isExample(source, address);
+    const rival = this.#rivalWith((each) => addressesOf(each).includes(address));
+    const moved = movedAddressNear(address, wasTyped, this.#earlier, this.#present);
+    const winsOverRival = rival === undefined || (wasTyped && isExample(this.#present, address));
+    if (moved !== undefined || !winsOverRival) {
+      if (wasTyped) this.outdated.add(element.id);
+      this.#suggestAddress(element, address, moved ?? address);
+      return;
+    }
+    if (rival !== undefined) this.#suggestAddress(rival, address, address);
+    if (wasTyped) this.examples.delete(address);
+    else this.examples.add(address);
+  }
+
+  /** Fits the name and the interface of `host`, which `source` has as `seen`. */
+  fitHost(host: Host, seen: Host, source: Topology): void {
+    const nameEntriesOf = ({ name }: Host) => [followedNameEntry(name), newHostNameEntry(name)];
+    const entriesOf = (of: Host) => [
+      of.interface,
+      followedInterfaceEntry(of),
+      ...nameEntriesOf(of),
+    ];
+    const known = networkValuesOf(this.#present);
+    for (const [at, entry] of entriesOf(host).entries())
+      if (isListedExample(source, entriesOf(seen)[at]!) && !known.has(entry))
+        this.examples.add(entry);
+    const rival = this.#rivalWith((each) => 'addresses' in each && each.name === host.name);
+    if (rival === undefined) return;
+    const loser = hasOwnName(this.#present, rival) ? host : rival;
+    const name = hostNameFor(this.design, host.name);
+    this.patch(loser, { name });
+    this.examples.add(followedNameEntry(name));
+    if (loser === host) this.outdated.add(host.id);
+    if (loser === host || hasOwnName(source, seen))
+      for (const entry of nameEntriesOf(host)) this.examples.delete(entry);
+  }
+
+  /** An element that has got a value since the earlier design. */
+  #rivalWith(hasValue: (each: Element) => boolean): Element | undefined {
+    return this.#staying.find((each) => {
+      const old = this.#earlier.elements.get(each.id) as Element | undefined;
+      return hasValue(each) && !(old && hasValue(old));
+    });
+  }
+
+  /** Replaces `address` with a free one in the subnet of `near`. */
+  #suggestAddress(element: Element, address: string, near: string): void {
+    const index = indexTopology(this.design);
+    const free = firstFreeAddress(index, subnetOf(index, near)?.cidr ?? '') ?? '';
+    const addresses = addressesOf(index.elements.get(element.id) as Element)
+      .map((each) => (each === address ? free : each))
+      .filter(Boolean);
+    this.patch(element, 'address' in element ? { address: free } : { addresses });
+    this.examples.add(free);
+  }
 }
 
-/** Whether the hosts that shared a subnet with `address` have all moved to another one. */
-function isRenumbered(address: string, earlier: Topology, present: Topology): boolean {
-  const cidr = subnetOf(indexTopology(earlier), address)?.cidr ?? '';
+/**
+ * The new address of a host that shared a subnet with `address`, if all such hosts have left it.
+ * @param isTyped whether only hosts with typed addresses count, because suggestions prove nothing
+ */
+function movedAddressNear(
+  address: string,
+  isTyped: boolean,
+  earlier: TopologyIndex,
+  present: Topology,
+): string | undefined {
+  const cidr = subnetOf(earlier, address)?.cidr ?? '';
   const isInside = (design: Topology, { addresses }: Host): boolean =>
-    addresses.some((each) => cidrContains(cidr, each) && !isExample(design, each));
-  const { hosts } = indexTopology(present);
-  return (
-    earlier.hosts.some((host) => isInside(earlier, host) && hosts.has(host.id)) &&
-    !present.hosts.some((host) => isInside(present, host))
-  );
+    addresses.some((each) => cidrContains(cidr, each) && !(isTyped && isExample(design, each)));
+  if (present.hosts.some((host) => isInside(present, host))) return undefined;
+  return present.hosts
+    .filter(({ id }) => earlier.hosts.has(id) && isInside(earlier.topology, earlier.hosts.get(id)!))
+    .flatMap(({ addresses }) => addresses)
+    .find((each) => ipFamily(each) === ipFamily(address) && !cidrContains(cidr, each));
 }
 
 /** Adapts to the installer of `design` the values that were set under another installer. */
@@ -172,7 +217,8 @@ function fitToInstaller(
 
 /**
  * Updates the values that repeat another one: the name of a component that was named after its
- * host, and a `cluster.endpoint` that is the address of the API endpoint.
+ * host, and a `cluster.endpoint` that is the address of the API endpoint. A later component with
+ * the name of a returning one also takes its host's name, because etcd refuses two equal names.
  */
 function withFollowers(
   design: Topology,
@@ -182,7 +228,11 @@ function withFollowers(
 ): Topology {
   const { hosts } = indexTopology(design);
   const sources = [replayed, earlier].map(indexTopology);
+  const namesakes = groupBy(design.components, ({ kind, name }) => `${kind} ${name}`);
+  const isLaterNamesake = ({ id, kind, name }: Component): boolean =>
+    !idsIn(earlier.components).has(id) && namesakes.get(`${kind} ${name}`)!.length > 1;
   const components = design.components.map((each) =>
+    isLaterNamesake(each) ||
     sources.some((source) => source.hosts.get(each.host)?.name === each.name)
       ? { ...each, name: hosts.get(each.host)!.name }
       : each,

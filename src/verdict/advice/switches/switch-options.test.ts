@@ -16,6 +16,12 @@ it('says what an option removes, before and afterwards', () => {
   expect(worse).toBeUndefined();
 });
 
+it('gives no verdict for an option that leaves it as it is', () => {
+  const stacked = indexTopology(topology().loadBalancers(2).stacked(3).vip('10.0.0.100').build());
+  for (const installer of ['k3s', 'rke2', 'other'])
+    expect(planSwitchOption(stacked, [], 'installer', installer, [])?.worse).toBeUndefined();
+});
+
 it('gives the verdict of an option that makes it worse', () => {
   const { worse } = planSwitchOption(index, [], 'environment', 'aws', [])!;
   expect(worse?.colour).toBe('red');
