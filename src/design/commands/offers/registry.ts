@@ -6,6 +6,7 @@ import { etcdPlacementOffers } from './families/etcd-placement.ts';
 import { voterRemovalOffers } from './families/fewer-voters.ts';
 import { loadBalancingOffers, threeMasterOffers } from './families/front.ts';
 import { readyzCheckOffers } from './families/health-check.ts';
+import { keepWitnessOffers } from './families/keep-witness.ts';
 import { layerGrowthOffers } from './families/larger-layer.ts';
 import { hostMoveOffers } from './families/move-host.ts';
 import { balancerOnMasterOffers } from './families/on-masters.ts';
@@ -40,5 +41,6 @@ export const offerFamilies: readonly OfferFamily[] = [
   readyzCheckOffers,
   allZonesOffers,
   datastoreOffers,
+  keepWitnessOffers,
   ...layerFamilies,
 ];

@@ -35,7 +35,7 @@ ruleTester(rule, {
     {
       name: 'some members on masters',
       topology: withMembersOnMasters(1),
-      diagnostics: [{ messageId: 'shared', data: { count: 1 } }],
+      diagnostics: [{ messageId: 'witness', data: { count: 1 } }],
       fix: 'none',
     },
   ],
