@@ -170,7 +170,8 @@ function fillRowsDown(
     return (['name', 'address', 'interface'] as const).flatMap((what) => {
       const value = line[fields.indexOf(what)] ?? '';
       // Any host accepts an interface, even if its row has no interface cell.
-      const isThere = what === 'interface' ? index.hosts.has(element) : cells?.[what] !== undefined;
+      const isThere =
+        what === 'interface' ? index.hosts.has(element) : cells?.[what]?.what === what;
       return value === '' || !isThere ? [] : [cellEditCommand(index, { what, element }, value)];
     });
   });
