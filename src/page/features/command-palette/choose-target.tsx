@@ -18,6 +18,7 @@ import { searchableElements, findElements } from './element-entries.ts';
 import { toSearchListItem } from './to-search-list-item.ts';
 import { SearchKeyHints } from './search-key-hints.tsx';
 import { texts } from './texts.ts';
+import { cardNameOf } from '../../../design/graph/name-of.ts';
 
 /** Maximum number of targets. The user can filter by typing. */
 const mostTargets = 50;
@@ -70,7 +71,7 @@ function TargetPickerDialog({ verb }: { verb: 'connect' | 'move' }): ReactElemen
   const [only] = from;
   const name =
     only !== undefined && from.length === 1
-      ? elementName(index, only)
+      ? cardNameOf(index, only)
       : t('several', { count: from.length });
   const title = t(`${verb}.title`, { name });
   const close = (): void => set({ dialog: null });
@@ -148,9 +149,4 @@ function useAllOfKindChoices(
 
 function noDomainChoice(t: Translate<typeof texts>): Special {
   return { id: 'outside:', label: t('move.outside'), icon: LogOut, targets: [] };
-}
-
-function elementName(index: TopologyIndex, id: string): string {
-  const element = index.elements.get(id);
-  return element !== undefined && 'name' in element ? String(element.name) : id;
 }

@@ -17,6 +17,7 @@ import { useRemoveWaiver } from './use-remove-waiver.ts';
 import { texts } from './texts.ts';
 import { ownSetupEdit } from '../../platform/react/own-setup.ts';
 import { useEdit } from '../../platform/react/edit.ts';
+import { cardNameOf } from '../../../design/graph/name-of.ts';
 
 export interface ProblemDetailsProps {
   readonly diagnostic: ExplainedDiagnostic;
@@ -109,19 +110,14 @@ function References({ references }: { references: readonly string[] }): ReactNod
 
 function TargetList({ targets }: { targets: readonly Target[] }): ReactNode {
   const t = useTexts(texts);
-  const { elements } = usePositionFreeIndex();
+  const index = usePositionFreeIndex();
   const { session } = useWorkspace();
-  const named = targets.flatMap(({ id }) => {
-    const element = elements.get(id);
-    return element === undefined
-      ? []
-      : [{ id, name: 'name' in element ? String(element.name) : id }];
-  });
+  const named = targets.filter(({ id }) => index.elements.has(id));
   if (named.length === 0) return null;
   return (
     <p className={styles['targets']}>
       {t('elements')}
-      {named.map(({ id, name }) => (
+      {named.map(({ id }) => (
         <Button
           key={id}
           size="s"
@@ -130,7 +126,7 @@ function TargetList({ targets }: { targets: readonly Target[] }): ReactNode {
             session.getState().requestView('reveal', [id]);
           }}
         >
-          {name}
+          {cardNameOf(index, id)}
         </Button>
       ))}
     </p>
