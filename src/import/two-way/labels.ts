@@ -10,7 +10,7 @@ import {
 } from '../../design/model/topology.ts';
 import { oneLine } from '../mermaid/label-readings.ts';
 import { firstLine } from '../mermaid/roles.ts';
-import { withHostNames } from '../../design/graph/host-names.ts';
+import { withoutMisleadingNames } from '../../design/graph/host-names.ts';
 import type { TextShape } from './comparison.ts';
 import type { TextEdits } from './text-edits.ts';
 
@@ -46,8 +46,8 @@ export function planLabelEdit(
   if (!is.box && is.label === is.id && is.form === 'rect' && is.stated?.hasNoRole !== true)
     return refuse(texts.noLabel, { shape: is.id });
   const stored = 'name' in element && typeof element.name === 'string' ? element.name : '';
-  const drawn = withHostNames(index).components.get(element.id)?.name ?? stored;
-  // A text from a release up to 0.10 has the stored name also where `withHostNames` replaces it.
+  const drawn = withoutMisleadingNames(index).components.get(element.id)?.name ?? stored;
+  // A text from a release up to 0.10 has the stored name also where `withoutMisleadingNames` replaces it.
   const name = firstLine(was.label).includes(drawn) ? drawn : stored;
   const address = editableAddressOf(index, meaning);
   const read = readChangedLabel(

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Command } from '../../design/commands/command.ts';
-import { withHostNames } from '../../design/graph/host-names.ts';
+import { withoutMisleadingNames } from '../../design/graph/host-names.ts';
 import { cardNameOf } from '../../design/graph/name-of.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage, type Message } from '../../design/model/message.ts';
@@ -114,7 +114,7 @@ it('shows no name in a problem, verdict or diagram that belongs to no card or to
       expect(said).not.toContain(name);
       const isMaster = kind === 'control-plane';
       if (isMaster) expect(diagram).not.toContain(name);
-      expect(withHostNames(index).components.get(id)?.name).toBe(
+      expect(withoutMisleadingNames(index).components.get(id)?.name).toBe(
         isMaster ? cardNameOf(index, id) : name,
       );
     }

@@ -109,7 +109,7 @@ describe('cluster with the boxes of hosts', () => {
       .build();
     expect(mermaidLinesOf(design, 'cluster')).toEqual(
       expect.arrayContaining([
-        'etcd-1-2[("etcd-1<br/>on host master-1")]:::dbclass',
+        'master-1-etcd[("etcd<br/>on host master-1")]:::dbclass',
         'master-1 & master-2 --- etcd',
       ]),
     );
