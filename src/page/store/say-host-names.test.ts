@@ -113,7 +113,7 @@ it('shows no name in a problem, verdict or diagram that belongs to no card or to
       if (problems.some(({ texts }) => say(texts.message).includes(name))) count(generated);
       expect(said).not.toContain(name);
       const isMaster = kind === 'control-plane';
-      if (isMaster) expect(diagram).not.toContain(name);
+      expect(isMaster && diagram.includes(name)).toBe(false);
       expect(withoutMisleadingNames(index).components.get(id)?.name).toBe(
         isMaster ? cardNameOf(index, id) : name,
       );
