@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest';
-import { zoomStepOf, textSizes } from './text-steps.ts';
+import { nameZoom, zoomStepOf, textSizes } from './text-steps.ts';
 
-it('never shows text that is smaller than 11 pixels', () => {
+it('shows text with at least 11 pixels, and names on small cards with about 8', () => {
   const zooms = Array.from({ length: 240 }, (_, at) => 0.05 + at / 100);
   const small = zooms.flatMap((zoom) => {
     const { sizes, without } = textSizes(zoomStepOf(zoom));
     return Object.entries(sizes).flatMap(([name, size]) => {
-      const isHidden = name === '--title' ? without.textless : without.nameless;
-      return isHidden || Number.parseFloat(size) * zoom > 10.9 ? [] : [`${name} at ${zoom}`];
+      const least = ['--name', '--label'].includes(name) && zoom < nameZoom ? 7.8 : 10.9;
+      const isReadable = Number.parseFloat(size) * zoom > least;
+      return without.textless || isReadable ? [] : [`${name} at ${zoom}`];
     });
   });
   expect(small).toEqual([]);
@@ -19,5 +20,6 @@ it('leaves out icons first, then addresses, then names', () => {
   expect(left(1)).toEqual([]);
   expect(left(0.7)).toEqual(['iconless']);
   expect(left(0.55)).toEqual(['iconless', 'far']);
-  expect(left(0.4)).toEqual(['iconless', 'far', 'nameless']);
+  expect(left(0.32)).toEqual(['iconless', 'far']);
+  expect(left(0.3)).toEqual(['iconless', 'far', 'textless']);
 });
