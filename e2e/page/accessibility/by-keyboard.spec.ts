@@ -134,7 +134,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
   await test.step("a master moves into another master's zone, and the fix moves it away", async () => {
     // The last shape is the cluster of etcd in the margin, and its members are right of it.
     await press('End');
-    await walkTo(canvas.shape('etcd', 'etcd-3'), 'ArrowRight');
+    await walkTo(canvas.shape('etcd', 'master-3'), 'ArrowRight');
     await walkTo(canvas.shape('host', 'master-3'), 'ArrowUp');
     await press('m');
     await choose('zone-a');

@@ -68,7 +68,10 @@ test('clicks in the palette create a design that survives a zone, all in view', 
   };
   expect(await areInView()).toBe(true);
   // Out of its master, the member gets a host below the others: the view makes room for it.
-  await canvas.dragInto(canvas.shape('etcd', 'etcd-1'), 'zone', 'zone-b');
+  await canvas.dragRole(
+    canvas.shape('etcd', 'master-1'),
+    await canvas.freeSpotIn('zone', 'zone-b'),
+  );
   await expect(canvas.shapes('host')).toHaveCount(6);
   await expect.poll(areInView).toBe(true);
 });

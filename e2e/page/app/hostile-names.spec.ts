@@ -124,10 +124,10 @@ test('the same names typed', async ({ designer }) => {
   }
   await designer.rename(hostile[4]);
   await canvas.rename(canvas.shapes('control-plane').first(), hostile[5]);
-  await expect(canvas.shapes('control-plane').first()).toContainText(hostile[5]);
+  await expect(canvas.shapes('host').first()).toContainText(hostile[5]);
   await expect(verdict.root).toBeVisible();
   await expectHarmless(designer);
   const topology = await designer.topology();
-  expect(topology.hosts[0]?.name).toBe(typed.at(-1));
+  expect(topology.hosts[0]?.name).toBe(hostile[5]);
   expect(topology.metadata.name).toBe(hostile[4]);
 });

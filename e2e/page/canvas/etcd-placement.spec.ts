@@ -14,8 +14,8 @@ test('etcd becomes external when its members are dragged out, and stacked when t
   const count = await hosts.count();
   const placement = async () => (await designer.topology()).etcdClusters[0]?.placement;
 
-  for (const [member, , zone] of places) {
-    await canvas.dragInto(canvas.shape('etcd', member), 'zone', zone);
+  for (const [member, master, zone] of places) {
+    await canvas.dragRole(canvas.shape('etcd', master), await canvas.freeSpotIn('zone', zone));
     await expect(canvas.shape('host', member)).toBeVisible();
   }
   await expect.poll(placement).toBe('external');
@@ -29,7 +29,7 @@ test('etcd becomes external when its members are dragged out, and stacked when t
   await expect(hosts).toHaveCount(count + 3);
 
   for (const [member, master] of places) {
-    await canvas.drag(
+    await canvas.dragRole(
       canvas.shape('host', member),
       await canvas.headOf(canvas.shape('host', master)),
     );

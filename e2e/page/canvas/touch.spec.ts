@@ -1,48 +1,12 @@
-import type { CDPSession, Locator, Page } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
+import { Fingers, type Point } from '../../support/fingers.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy } from '../../support/labels.ts';
 import { placedIn } from '../../support/pages/canvas.ts';
 import { linkToTemplate } from '../../support/pages/designer-page.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-
-type Point = readonly [x: number, y: number];
-
-/** Real fingers on the screen, rather than what a mouse would do. */
-class Fingers {
-  /** A touch belongs to the session that began it. */
-  readonly #session: Promise<CDPSession>;
-
-  constructor(page: Page) {
-    this.#session = page.context().newCDPSession(page);
-  }
-
-  /** Each finger goes its way, all at once. */
-  async move(...ways: readonly (readonly [from: Point, to: Point])[]): Promise<void> {
-    const at = (part: number): Point[] =>
-      ways.map(([[x, y], to]) => [x + (to[0] - x) * part, y + (to[1] - y) * part]);
-    await this.#send('touchStart', at(0));
-    for (const part of [0.25, 0.5, 0.75, 1]) await this.#send('touchMove', at(part));
-    await this.#send('touchEnd', []);
-  }
-
-  /** Presses until something is there. */
-  async pressUntil(at: Point, there: Locator): Promise<void> {
-    await this.#send('touchStart', [at]);
-    await expect(there).toBeVisible();
-    await this.#send('touchEnd', []);
-  }
-
-  async #send(
-    type: 'touchStart' | 'touchMove' | 'touchEnd',
-    points: readonly Point[],
-  ): Promise<void> {
-    const session = await this.#session;
-    const touchPoints = points.map(([x, y], id) => ({ x, y, id }));
-    await session.send('Input.dispatchTouchEvent', { type, touchPoints });
-  }
-}
 
 /** Where a finger takes hold of a shape: its head. */
 async function headOf(shape: Locator): Promise<Point> {

@@ -160,7 +160,7 @@ test('several selected hosts move together, and an etcd member can be a learner'
   await designer.undoButton(/\b2\b/).click();
   await expect(canvas.shape('host', 'worker-1')).toHaveAccessibleName(placedIn('zone', 'zone-a'));
 
-  await canvas.select(canvas.shape('etcd', 'etcd-3'));
+  await canvas.select(canvas.shape('etcd', 'master-3'));
   await expect(inspector.root).toContainText(
     partOfLabel('inspector:quorum', { count: 3, quorum: 2 }),
   );
@@ -168,7 +168,7 @@ test('several selected hosts move together, and an etcd member can be a learner'
   await expect(inspector.root).toContainText(
     partOfLabel('inspector:quorum', { count: 2, quorum: 2, tolerated: 0 }),
   );
-  await expect(canvas.shape('etcd', 'etcd-3')).toContainText(partOfLabel('canvas:learner'));
+  await expect(canvas.shape('etcd', 'master-3')).toContainText(partOfLabel('canvas:learner'));
   await expect(verdict.fails('')).toBeVisible();
   await expect(designer.undoButton()).toBeEnabled();
   await designer.undoButton().click();

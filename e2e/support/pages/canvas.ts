@@ -5,6 +5,7 @@ import {
   type ElementKind,
 } from '../../../src/design/model/wording/kind-names.ts';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
+import { roleNames } from '../../../src/picture/words.ts';
 import { escapeRegExp, namedBy, partOfLabel, startingWith, type KeyIn } from '../labels.ts';
 
 /** A point of the canvas in CSS pixels from its upper left corner. */
@@ -19,10 +20,17 @@ export type DroppedKind = Exclude<ElementKind, 'etcd-cluster'>;
 const separator = `${partOfLabel('canvas:aria.separator').source}\\s*`;
 const end = `(${separator}|$)`;
 
-/** Matches the accessible name of a host with only this component, which can have its own name. */
-function onCard(kind: ElementKind, name: string): string {
+/**
+ * Matches the accessible name of an element. A component goes by the name of its host: as a bar, or
+ * as the card of a host with only this component.
+ */
+function shapeNamed(kind: ElementKind, name: string): string {
+  if (!(kind in roleNames)) return `${startingWith(kindNames[kind]).source} ${name}${end}`;
+  const role = startingWith(roleNames[kind as keyof typeof roleNames]).source;
+  const onHost = partOfLabel('canvas:aria.onHost', { name: 'NAME' }).source;
   const [host, own] = [startingWith(kindNames.host).source, partOfLabel(kindNames[kind]).source];
-  return `${host} ${name}${separator}${own}${end}|${host} .*?${separator}${own} ${name}${end}`;
+  const bar = `${role}${separator}${onHost.replaceAll('NAME', () => name)}`;
+  return `(${bar}|${host} ${name}${separator}${own})${end}`;
 }
 
 /** Matches the accessible name of a shape that is in a region, zone or rack. */
@@ -69,10 +77,9 @@ export class CanvasDriver {
     return this.#page.getByRole('menuitem', { name: kindTitle(kind, 'en'), exact: true });
   }
 
-  /** The shape of an element. A host and its only component have one. */
+  /** The shape of an element. A component is found by the name of its host. */
   shape(kind: ElementKind, name: string): Locator {
-    const own = `${startingWith(kindNames[kind]).source} ${escapeRegExp(name)}`;
-    return this.#namedBy(`${own}${end}|${onCard(kind, name)}`);
+    return this.#namedBy(shapeNamed(kind, escapeRegExp(name)));
   }
 
   stack(count: number): Locator {
@@ -80,7 +87,7 @@ export class CanvasDriver {
   }
 
   shapes(kind: ElementKind): Locator {
-    return this.#namedBy(`${startingWith(kindNames[kind]).source} |${onCard(kind, '.*?')}`);
+    return this.#namedBy(shapeNamed(kind, '.*?'));
   }
 
   #namedBy(expression: string): Locator {
@@ -148,6 +155,12 @@ export class CanvasDriver {
     await this.#page.mouse.up();
   }
 
+  /** Selects a bar, or the card of an etcd host, and drags its role by the grip. */
+  async dragRole(shape: Locator, to: CanvasPoint): Promise<void> {
+    await this.select(shape);
+    await this.drag(shape.locator('[data-grip]'), to);
+  }
+
   /** Like {@link drag}, but does not drop the shape. */
   async carry(shape: Locator, to: CanvasPoint): Promise<void> {
     const canvas = await box(this.root);
@@ -162,7 +175,8 @@ export class CanvasDriver {
 
   /** Draws a link from the dot at the right edge of one shape to the middle of another. */
   async drawLink(from: Locator, to: Locator): Promise<void> {
-    await from.hover();
+    // Forced, because the pointer on a bar reaches its card.
+    await from.hover({ force: true });
     // On the card of a host, its only component has the dots.
     const shape = from.locator('[data-handlepos="right"].source');
     const part = from.locator('xpath=following-sibling::*[1]').locator('[data-handlepos="right"]');

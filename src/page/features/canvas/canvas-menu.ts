@@ -1,15 +1,16 @@
 import { FlaskConical, Plus, Spline } from 'lucide-react';
-import { nameOf } from '../../../design/graph/name-of.ts';
 import { soleComponent } from '../../../design/layout/layout.ts';
 import { isDevice } from '../../../design/model/load-balancing/devices.ts';
+import { roleNames } from '../../../picture/words.ts';
 import { useAction, type ActionId, type ActionView } from '../../platform/react/actions.tsx';
 import { useEdit } from '../../platform/react/edit.ts';
-import { useWorkspace } from '../../platform/react/workspace.tsx';
+import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { paletteChoices } from '../../store/place-item.ts';
 import { simulationWithFailure } from '../../store/simulation.ts';
 import type { MenuItem } from '../../ui/menu-items.tsx';
 import { elementOfLine } from './scene/links.ts';
+import { nameOnCanvas } from './scene/name-on-canvas.ts';
 import type { Scene } from './scene/use-scene.ts';
 import { useAddMenuItems } from './use-add-menu-items.ts';
 import { texts } from './texts.ts';
@@ -26,6 +27,7 @@ export interface MenuPlace {
 /** The menu items for an element or for the canvas. Empty while the menu is closed. */
 export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly MenuItem[] {
   const t = useTexts(texts);
+  const { pick } = useText();
   const workspace = useWorkspace();
   const { session } = workspace;
   const edit = useEdit();
@@ -101,11 +103,14 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
         ];
   const named = index.elements.has(id) && link === undefined;
   const canFail = named && !index.clusters.has(id);
+  const [name, role] = [nameOnCanvas(index, id), index.components.get(id)?.kind];
   const whatIf: MenuItem[] = canFail
     ? [
         {
           id: 'what-if',
-          label: t('menu.whatIf', { name: nameOf(index, id) }),
+          label: t('menu.whatIf', {
+            name: role ? t('roleOnHost', { name: pick(roleNames[role]), host: name }) : name,
+          }),
           icon: FlaskConical,
           onSelect: () => startSimulation(workspace, simulationWithFailure(id)),
         },

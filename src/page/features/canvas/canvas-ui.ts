@@ -21,6 +21,8 @@ export interface CanvasUi {
   readonly pointer: { readonly x: number; readonly y: number };
   /** The shape from which a link is being drawn. */
   readonly linkFrom: string | undefined;
+  /** Whether the last press was on the grip of a role. */
+  readonly isOnGrip: boolean;
 }
 
 export type CanvasUiStore = StoreApi<CanvasUi>;
@@ -38,6 +40,7 @@ export function createCanvasUi(): CanvasUiStore {
     ...idle,
     pointer: { x: 0, y: 0 },
     linkFrom: undefined,
+    isOnGrip: false,
   }));
 }
 

@@ -17,6 +17,29 @@ export function linkIdsUnderPointer({ clientX, clientY }: MouseEvent): string[] 
   return [...new Set(chosen.map((edge) => elementOfLine(edge.dataset['id'] ?? '')))];
 }
 
+/** The bar of a role through which `event` fell to its card. Undefined elsewhere. */
+export function barUnderPointer(event: MouseEvent): HTMLElement | undefined {
+  const { target, clientX: x, clientY: y } = event;
+  const card = target instanceof Element && target.closest<HTMLElement>('.react-flow__node-host');
+  // The menu key and screen readers also send a position, but mean the card, wherever the mouse is.
+  if (!card || (event.type !== 'pointerdown' && event.detail === 0 && event.button !== 2))
+    return undefined;
+  const bars = `[data-bar-of="${CSS.escape(card.dataset['id'] ?? '')}"]`;
+  return Array.from(document.querySelectorAll<HTMLElement>(bars)).find((bar) => {
+    const { left, right, top, bottom } = bar.getBoundingClientRect();
+    return x >= left && x <= right && y >= top && y <= bottom;
+  });
+}
+
+/** Repeats a click or double click on the bar that it fell through, instead of on the card. */
+export function passClickToBar(event: MouseEvent): void {
+  const bar = barUnderPointer(event);
+  if (bar === undefined) return;
+  event.stopPropagation();
+  bar.focus({ preventScroll: true });
+  bar.dispatchEvent(new PointerEvent(event.type, event.nativeEvent));
+}
+
 /** The id of the shape or link under a point of the page. */
 export function elementIdOfTarget(target: EventTarget): string | undefined {
   if (!(target instanceof Element)) return undefined;

@@ -139,7 +139,8 @@ export function useShapeDrag(
         each.id,
         { x: parentOrigin(each).x + each.position.x, y: parentOrigin(each).y + each.position.y },
       ]);
-      moved.current = movedShapes(index, layout, node.id, new Map(corners), at);
+      const { isOnGrip } = ui.getState();
+      moved.current = movedShapes(index, layout, node.id, new Map(corners), at, isOnGrip);
       const change = event.altKey ? undefined : moveCommand(index, layout, moved.current);
       const now = JSON.stringify(change ?? null);
       if (now !== order.current) {

@@ -13,18 +13,22 @@ export function showStackInHostsPanel(session: SessionStore, hosts: readonly str
 }
 
 /**
- * Redirects the renaming of a host to the Hosts panel if it is drawn in a stack, which shows no
- * names.
+ * Redirects a renaming to where the name is visible: from a component to its host, and from a host
+ * in a stack, which shows no names, to the Hosts panel.
  */
-export function useRenamingInStack({ index, layout }: Scene): void {
+export function useRenamingOfVisibleName({ index, layout }: Scene): void {
   const { session } = useWorkspace();
   const renaming = useSession((state) => state.renaming);
   useEffect(() => {
-    if (renaming === null || !layout.stackOf.has(renaming)) return;
-    session.getState().set({ renaming: null });
-    focusHostsCell(session, {
-      what: 'name',
-      element: index.components.get(renaming)?.host ?? renaming,
-    });
+    if (renaming === null) return;
+    const { select, set } = session.getState();
+    const host = index.components.get(renaming)?.host;
+    if (layout.stackOf.has(renaming)) {
+      set({ renaming: null });
+      focusHostsCell(session, { what: 'name', element: host ?? renaming });
+    } else if (host !== undefined) {
+      select([host], { inspect: false });
+      set({ renaming: host });
+    }
   }, [renaming, index, layout, session]);
 }

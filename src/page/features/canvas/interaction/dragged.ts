@@ -6,6 +6,7 @@ import { type Moved, shapeDropSpot, type DropSpot } from './spot.ts';
 /**
  * Finds the drop spots of shapes that are dragged together. `held` is the shape under the pointer.
  * If it moves to another location, the others follow. Otherwise each stays in its own location.
+ * @param isOnGrip whether `held` was taken by the grip of its role
  */
 export function movedShapes(
   index: TopologyIndex,
@@ -13,8 +14,10 @@ export function movedShapes(
   held: string,
   corners: ReadonlyMap<string, Position>,
   pointer: Position,
+  isOnGrip = false,
 ): Moved[] {
-  const stacking = corners.size === 1 && memberDroppedOnMaster(index, layout, held, pointer);
+  const stacking =
+    isOnGrip && corners.size === 1 && memberDroppedOnMaster(index, layout, held, pointer);
   if (stacking) return [{ ...stacking, corner: corners.get(held) ?? pointer }];
   const under = shapeDropSpot(index, layout, held, pointer, new Set(corners.keys()));
   const follows = index.components.has(held)

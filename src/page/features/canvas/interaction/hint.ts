@@ -11,6 +11,8 @@ export interface Hint {
   /** Kind of the added or moved element. */
   readonly kind?: ElementKind;
   readonly name?: string;
+  /** The role of a dragged bar, which is said instead of `name`. */
+  readonly role?: ComponentKind;
   readonly place?: string;
   /** Number of shapes, if there are several. */
   readonly count?: number;
@@ -42,10 +44,11 @@ export function hintForMove(index: TopologyIndex, id: string, spot: DropSpot): H
   const place = nameOf(index, spotTarget(spot));
   if (component !== undefined) {
     if (spot.host === component.host) return undefined;
-    if (place === undefined) return { key: 'moveToOwnHost', name };
+    const role = component.kind;
+    if (place === undefined) return { key: 'moveToOwnHost', role };
     return spot.host === undefined
-      ? { key: 'moveToOwnHostIn', name, place }
-      : { key: 'moveOn', name, place, ...sharedHostHint(index, component.kind, spot.host) };
+      ? { key: 'moveToOwnHostIn', role, place }
+      : { key: 'moveOn', role, place, ...sharedHostHint(index, role, spot.host) };
   }
   const container = index.hosts.get(id)?.failureDomain ?? index.domains.get(id)?.parent;
   if (container === spot.domain) return undefined;
@@ -72,9 +75,9 @@ export function hintForMoves(index: TopologyIndex, moved: readonly Moved[]): Hin
 export function hintForCopies(index: TopologyIndex, moved: readonly Moved[]): Hint | undefined {
   const [first] = moved;
   if (first === undefined) return undefined;
-  return moved.length > 1
-    ? { key: 'copyMany', count: moved.length }
-    : { key: 'copy', name: nameOf(index, first.id) ?? '' };
+  if (moved.length > 1) return { key: 'copyMany', count: moved.length };
+  const role = index.components.get(first.id)?.kind;
+  return { key: 'copy', ...(role ? { role } : { name: nameOf(index, first.id) ?? '' }) };
 }
 
 function sharedHostHint(

@@ -154,10 +154,6 @@ describe('buildCanvasNodes', () => {
     const host = renamed.hosts.find(({ id }) => id === 'host-m1');
     if (host !== undefined) host.name = 'other';
     const after = reuseUnchanged(before, nodesFor(renamed));
-    expect(after.filter((node, at) => node !== before[at]).map(({ id }) => id)).toEqual([
-      'host-m1',
-      // The master changes too: it was labelled with its role while it had the name of its host.
-      'm1',
-    ]);
+    expect(after.filter((node, at) => node !== before[at]).map(({ id }) => id)).toEqual(['host-m1']);
   });
 });

@@ -72,10 +72,7 @@ function DraggedCardBody({ card: { kind, name, parts } }: { card: HeldCard }): R
       <div className={styles['hostHead']}>{head}</div>
       {parts.map((part) => (
         <div key={part.id} className={styles['component']} data-family={kindFamilyOf(part.kind)}>
-          <IconAndName
-            kind={part.kind}
-            name={part.name === name ? pick(roleNames[part.kind]) : part.name}
-          />
+          <IconAndName kind={part.kind} name={pick(roleNames[part.kind])} />
         </div>
       ))}
     </div>

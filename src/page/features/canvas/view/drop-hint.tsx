@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef, type ReactElement, type RefObject } from 'react';
+import { roleNames } from '../../../../picture/words.ts';
 import { kindNames } from '../../../platform/react/kind-icon.tsx';
 import { useText } from '../../../platform/react/workspace.tsx';
 import { useTexts } from '../../../platform/react/use-texts.ts';
@@ -36,7 +37,7 @@ export function DropHint({ frame }: { frame: RefObject<HTMLElement | null> }): R
       ? ''
       : t(`hints.${hint.key}`, {
           kind: hint.kind === undefined ? '' : pick(kindNames[hint.kind]),
-          name: hint.name ?? '',
+          name: hint.role === undefined ? (hint.name ?? '') : pick(roleNames[hint.role]),
           place: hint.place ?? '',
           count: hint.count ?? 1,
         });
