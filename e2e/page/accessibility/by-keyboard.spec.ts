@@ -56,7 +56,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
       await add('zone', `zone-${letter}`);
       await add('control-plane', `master-${at + 1}`);
       // The other masters bring their members.
-      if (at === 0) await add('etcd', 'etcd-1');
+      if (at === 0) await add('etcd', 'master-1');
     }
   });
 
