@@ -154,6 +154,8 @@ describe('buildCanvasNodes', () => {
     const host = renamed.hosts.find(({ id }) => id === 'host-m1');
     if (host !== undefined) host.name = 'other';
     const after = reuseUnchanged(before, nodesFor(renamed));
-    expect(after.filter((node, at) => node !== before[at]).map(({ id }) => id)).toEqual(['host-m1']);
+    expect(after.filter((node, at) => node !== before[at]).map(({ id }) => id)).toEqual([
+      'host-m1',
+    ]);
   });
 });
