@@ -10,7 +10,7 @@ import { paletteChoices } from '../../store/place-item.ts';
 import { simulationWithFailure } from '../../store/simulation.ts';
 import type { MenuItem } from '../../ui/menu-items.tsx';
 import { elementOfLine } from './scene/links.ts';
-import { nameOnCanvas } from './scene/name-on-canvas.ts';
+import { cardNameOf } from '../../../design/graph/name-of.ts';
 import type { Scene } from './scene/use-scene.ts';
 import { useAddMenuItems } from './use-add-menu-items.ts';
 import { texts } from './texts.ts';
@@ -103,7 +103,8 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
         ];
   const named = index.elements.has(id) && link === undefined;
   const canFail = named && !index.clusters.has(id);
-  const [name, role] = [nameOnCanvas(index, id), index.components.get(id)?.kind];
+  const { host: card = id, kind: role } = index.components.get(id) ?? {};
+  const name = cardNameOf(index, card);
   const whatIf: MenuItem[] = canFail
     ? [
         {

@@ -1,7 +1,7 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { vipMemberIds } from '../../../../design/model/schema/endpoint-traits.ts';
 import type { Texts } from '../texts.ts';
-import { nameOnCanvas } from './name-on-canvas.ts';
+import { cardNameOf } from '../../../../design/graph/name-of.ts';
 
 /** Maximum number of names to read aloud. The rest is a count. */
 const mostNames = 5;
@@ -26,7 +26,7 @@ export function describeLinks(index: TopologyIndex, id: string, t: Texts): strin
 }
 
 function truncatedNameList(index: TopologyIndex, ids: readonly string[], t: Texts): string {
-  const names = ids.slice(0, mostNames).map((id) => nameOnCanvas(index, id));
+  const names = ids.slice(0, mostNames).map((id) => cardNameOf(index, id));
   const more = ids.length - names.length;
   return [...names, ...(more > 0 ? [t('aria.more', { count: more })] : [])].join(t('aria.listed'));
 }
