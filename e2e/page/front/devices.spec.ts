@@ -13,7 +13,6 @@ test('with your own load balancer, the load balancers become devices', async ({
   await inspector.changeFront();
   await expect(designer.frontChoice('external')).toContainText('Turns lb-1, lb-2 into devices');
   await designer.chooseBalancerOf('external');
-  await verdict.choose('In zone-a and zone-b');
   await verdict.choose('By BGP');
   await expect(verdict.survives('zone')).toBeVisible();
   const { hosts, endpoints } = await designer.topology();

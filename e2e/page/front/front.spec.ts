@@ -57,7 +57,7 @@ test('the keyboard previews fronts beside the chooser, and reaches their switche
     'data-front',
     'external',
   );
-  await press('Tab');
+  await press('Tab', 'Tab');
   await expect(canvas.root).toContainText('kube-vip');
   await expect(designer.frontChoice('kubeVip')).toHaveAccessibleName(
     /Removes the hosts lb-1, lb-2/,
@@ -74,7 +74,7 @@ test('the keyboard previews fronts beside the chooser, and reaches their switche
   await expect(inspector.root.getByRole('button', { name: 'Change…' })).toBeFocused();
   await press('Enter');
   await expect(designer.frontChoice('pair')).toBeFocused();
-  await press('Tab', 'Tab', 'Tab', 'Tab', 'Space', 'Tab', 'Enter');
+  await press('Tab', 'Tab', 'Tab', 'Tab', 'Tab', 'Space', 'Tab', 'Enter');
   await expect(canvas.shape('dns', 'api')).toBeVisible();
   expect((await designer.topology()).endpoints).toMatchObject([{ healthChecks: true }]);
 });

@@ -47,7 +47,7 @@ for (const front of ['dns', 'external'] as const) {
           ? designer.frontChoice(front).click()
           : designer.chooseBalancerOf(front));
       },
-      ...(front === 'external' ? ['In FRA and MUC', 'By DNS (GSLB)'].flatMap(answer) : []),
+      ...(front === 'external' ? answer('By DNS (GSLB)') : []),
       () => designer.press('show-hosts'),
       () =>
         inspector.enter(
