@@ -24,7 +24,7 @@ test('each chooser returns to an option after an edit and a reload', async ({ de
   const first = await designer.topology();
   await word(designer, 'External etcd').click();
   await expect(option(page, 'Stacked')).toHaveAccessibleDescription(
-    /Loses requests.* Removes the hosts etcd-1, etcd-2, etcd-3\.$/,
+    /Loses requests.* Removes the hosts etcd-1, etcd-2, etcd-3\. You can switch back later\.$/,
   );
   await option(page, 'Stacked').click();
   await expect(designer.toast('Removed the hosts etcd-1, etcd-2, etcd-3.')).toBeVisible();

@@ -124,3 +124,19 @@ it('shows no name in a problem, verdict or diagram that belongs to no card or to
   });
   fc.assert(property, { numRuns: 40 });
 });
+
+it('renames a role that a switch back moves after it has restored a design', () => {
+  const restored = topology().stacked(3).host('new').build();
+  const member = restored.components.find(({ kind }) => kind === 'etcd')!;
+  member.name = indexTopology(restored).hosts.get(member.host)!.name;
+  const label = { text: { en: 'Switch' } };
+  const { names } = edited(topology().build(), {
+    type: 'batch',
+    label,
+    commands: [
+      { type: 'restore-version', label, topology: restored },
+      { type: 'move-component', component: member.id, target: { host: restored.hosts.at(-1)!.id } },
+    ],
+  });
+  expect(names[member.id]).toBe('new');
+});

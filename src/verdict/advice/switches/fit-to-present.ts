@@ -46,7 +46,7 @@ function lastSeen(designs: readonly Topology[], element: Element): [Topology, El
 
 /**
  * Fits `replayed` to the installer, addresses and names that the design has by now. `outdated`
- * names the elements whose own name or address has become a suggestion.
+ * names the returning elements that get a new suggestion for their name or address.
  * @param designs the undo history from `earlier` to the present design
  * @param ordinary the result of the ordinary switch
  */
@@ -86,7 +86,7 @@ class ReturningValues {
   readonly returning: readonly Element[];
   /** The entries of `checks.examples`. */
   readonly examples: Set<string>;
-  /** The ids of the returning elements that lose a typed value. */
+  /** The ids of the returning elements that get another name or address. */
   readonly outdated = new Set<string>();
   readonly #staying: readonly Element[];
   readonly #earlier: TopologyIndex;
@@ -121,7 +121,7 @@ class ReturningValues {
     const moved = movedAddressNear(address, wasTyped, this.#earlier, this.#present);
     const winsOverRival = rival === undefined || (wasTyped && isExample(this.#present, address));
     if (moved !== undefined || !winsOverRival) {
-      if (wasTyped) this.outdated.add(element.id);
+      this.outdated.add(element.id);
       this.#suggestAddress(element, address, moved ?? address);
       return;
     }

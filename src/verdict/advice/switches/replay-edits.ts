@@ -65,16 +65,15 @@ function claimIdLike(id: string, used: Set<string>): string {
 }
 
 /**
- * Finds the entries of `source` in `design` by name or by what they connect, because a new element
- * takes the id that a switch has freed.
+ * Finds the entries of `source` in `design` by name, address or what they connect, because a new
+ * element takes the id that a switch has freed.
  * @param known the matches before the switch, which decide between equal entries
  */
 function matchEntries(source: Topology, design: Topology, known: Ids): Ids {
   const ids = new Map<string, string>();
   const keyOf = (each: Entry, idOf: (id: string) => unknown): string => {
-    const holder = each['kind'] === 'vip' && (each['members'] as string[])[0];
-    const ends = [each['host'], each['from'], each['to'], holder];
-    const name = 'addresses' in each ? each['name'] : each['text'];
+    const ends = [each['host'], each['from'], each['to']];
+    const name = each[each['kind'] === 'vip' ? 'address' : 'addresses' in each ? 'name' : 'text'];
     return JSON.stringify([each['kind'], name, ...ends.map((id) => id && idOf(id as string))]);
   };
   const own = groupBy(entriesOf(design), (each) => keyOf(each, (id) => id));

@@ -26,7 +26,10 @@ it('moves load balancers onto the masters and off them with their settings', () 
       .vip('10.0.0.100', { virtualRouterId: 77 })
       .build(),
   );
-  expect(user.choose('front', 'onMasters')).toEqual(['Removes the hosts lb-1, lb-2']);
+  expect(user.choose('front', 'onMasters')).toEqual([
+    'Removes the hosts lb-1, lb-2',
+    'You can switch back later',
+  ]);
   expect(user.index.loadBalancers).toMatchObject([settings, settings, settings]);
   const reopened = new SwitchingUser(user.design);
   expect(reopened.choose('front', 'pair')).toEqual([expect.stringMatching(/^Adds the hosts /)]);

@@ -4,7 +4,11 @@ import type { FrontKind } from '../../../design/commands/layers/front.ts';
 import { addComponentToHost } from '../../../design/commands/layers/grow.ts';
 import { setCloud } from '../../../design/commands/layers/set-cloud.ts';
 import { removeWithHosts } from '../../../design/commands/layers/shrink.ts';
+import { freeAddressInSharedSubnet } from '../../../design/commands/parts/proposed-addresses.ts';
+import { hostsOf } from '../../../design/graph/domains.ts';
+import { vipEndpoints } from '../../../design/graph/load-balancing.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { vipHostsOutsideSubnet } from '../../../design/graph/vip-subnets.ts';
 import type { Cloud } from '../../../design/model/network/environment.ts';
 import { hasDevices } from '../../../design/model/schema/endpoint-traits.ts';
 import { applyLoadBalancingChoice } from '../choose-front.ts';
@@ -40,7 +44,26 @@ export function switchFront(
   applyLoadBalancingChoice(draft, stays ? 'pair' : front, draft.index.topology.endpoints[at]?.id);
   if (cloud !== undefined) setCloud(draft, cloud);
   if (wasOnMasters !== areBalancersOnMasters(draft.index)) keepBalancerSettings(draft, before);
+  if (front === 'onMasters' && !wasOnMasters) suggestVipForMasters(draft);
   keepDeviceLocations(draft, before);
+}
+
+/** Replaces the address of a VIP that no master could hold, because it is in another subnet. */
+function suggestVipForMasters(draft: DesignDraft): void {
+  const { index } = draft;
+  const masters = hostsOf(index, index.controlPlanes);
+  for (const vip of vipEndpoints(index)) {
+    const strays = vipHostsOutsideSubnet(index, vip).map(({ host }) => host);
+    const address = freeAddressInSharedSubnet(index, masters);
+    if (address === undefined || !masters.every((each) => strays.includes(each))) continue;
+    draft.run({
+      type: 'update-element',
+      collection: 'endpoints',
+      id: vip.id,
+      patch: { address },
+      example: true,
+    });
+  }
 }
 
 /** Gives load balancers that moved onto or off the masters the settings of the former ones. */

@@ -11,8 +11,12 @@ const index = indexTopology(
 it('says what an option removes, before and afterwards', () => {
   const clusters = [...index.clusters.keys()];
   const { effects, notice, worse } = planSwitchOption(index, [], 'placement', 'stacked', clusters)!;
-  expect(renderMessage(effects!, 'en')).toBe('Removes the hosts etcd-1, etcd-2, etcd-3.');
-  expect(renderMessage(notice!, 'en')).toBe('Removed the hosts etcd-1, etcd-2, etcd-3.');
+  expect(renderMessage(effects!, 'en')).toBe(
+    'Removes the hosts etcd-1, etcd-2, etcd-3. You can switch back later.',
+  );
+  expect(renderMessage(notice!, 'en')).toBe(
+    'Removed the hosts etcd-1, etcd-2, etcd-3. You can switch back later.',
+  );
   expect(worse).toBeUndefined();
 });
 
