@@ -45,7 +45,7 @@ test('each chooser returns to an option after an edit and a reload', async ({ de
   await page.getByTitle('How do clients reach the API?').click();
   await expect(designer.frontChoice('pair')).toContainText('as you left it');
   await designer.frontChoice('pair').click();
-  await expect(designer.toast('Returned to this choice as you left it.')).toBeVisible();
+  await expect(designer.toast('Returned to this choice as you left it')).toBeVisible();
   await word(designer, 'kubeasz').click();
   await option(page, 'kubeadm').click();
   const { hosts, components, endpoints, cluster, metadata } = await designer.topology();

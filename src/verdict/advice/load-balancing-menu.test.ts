@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { isHealthCheckedDns } from '../../design/model/load-balancing/dns-settings.ts';
+import { renderMessage } from '../../design/model/message.ts';
 import { cloudProviders } from '../../design/model/topology.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
@@ -122,4 +123,15 @@ it('gives up the address of a VIP only for clouds that have one address in each 
     ({ commands }) => !JSON.stringify(runCommands(design, ...commands)).includes('10.0.0.100'),
   );
   expect(without.map(({ cloud }) => cloud)).toEqual(['aws', 'alibaba']);
+});
+
+it('asks for another DNS record only if the address behind the name changes', () => {
+  const design = threeStackedMasters().cluster({ endpoint: 'k8s.corp.test' }).kubeVip('10.0.0.100');
+  const asking = loadBalancingMenu(indexTopology(design.build()))
+    .fronts.filter(({ effects }) =>
+      effects.some((each) => /DNS record/.test(renderMessage(each, 'en'))),
+    )
+    .map(({ front }) => front);
+  expect(asking).toContain('dns');
+  expect(asking).not.toContain('external');
 });

@@ -31,6 +31,7 @@ it('moves load balancers onto the masters and off them with their settings', () 
     'You can switch back later',
   ]);
   expect(user.index.loadBalancers).toMatchObject([settings, settings, settings]);
+  expect(user.index.loadBalancers.map(({ priority }) => priority)).toEqual([110, 100, 90]);
   const reopened = new SwitchingUser(user.design);
   expect(reopened.choose('front', 'pair')).toEqual([expect.stringMatching(/^Adds the hosts /)]);
   expect(reopened.index.loadBalancers).toMatchObject([settings, settings]);

@@ -5,6 +5,7 @@ import { addComponentToHost } from '../../../design/commands/layers/grow.ts';
 import { setCloud } from '../../../design/commands/layers/set-cloud.ts';
 import { removeWithHosts } from '../../../design/commands/layers/shrink.ts';
 import { freeAddressInSharedSubnet } from '../../../design/commands/parts/proposed-addresses.ts';
+import { nextVrrpPriority } from '../../../design/commands/wiring/add-load-balancer.ts';
 import { hostsOf } from '../../../design/graph/domains.ts';
 import { vipEndpoints } from '../../../design/graph/load-balancing.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
@@ -36,16 +37,30 @@ export function switchFront(
   if (front === 'pair' && wasOnMasters && only === undefined)
     removeWithHosts(draft, before.loadBalancers);
   if (via !== undefined) applyLoadBalancingChoice(draft, via, only);
-  // Adds only the missing load balancers, because `onMasters` would replace the existing ones.
-  const stays = front === 'onMasters' && wasOnMasters;
-  for (const { host } of stays ? before.controlPlanes : [])
-    if (!before.loadBalancers.some((each) => each.host === host))
-      addComponentToHost(draft, host, 'load-balancer');
-  applyLoadBalancingChoice(draft, stays ? 'pair' : front, draft.index.topology.endpoints[at]?.id);
+  // `onMasters` itself would also replace the load balancers that are on the masters already.
+  const isMoved =
+    front === 'onMasters' && before.loadBalancers.length > 0 && before.controlPlanes.length > 1;
+  if (isMoved) moveBalancersToMasters(draft);
+  applyLoadBalancingChoice(draft, isMoved ? 'pair' : front, draft.index.topology.endpoints[at]?.id);
   if (cloud !== undefined) setCloud(draft, cloud);
   if (wasOnMasters !== areBalancersOnMasters(draft.index)) keepBalancerSettings(draft, before);
   if (front === 'onMasters' && !wasOnMasters) suggestVipForMasters(draft);
   keepDeviceLocations(draft, before);
+}
+
+/** Adds before it removes, so that no id is used again, which a preview would show as a change. */
+function moveBalancersToMasters(draft: DesignDraft): void {
+  const { loadBalancers, controlPlanes } = draft.index;
+  const kept = loadBalancers.filter(({ host }) => controlPlanes.some((each) => each.host === host));
+  const leaving = loadBalancers.filter((each) => !kept.includes(each));
+  const added = controlPlanes
+    .filter(({ host }) => !kept.some((each) => each.host === host))
+    .map(({ host }) => addComponentToHost(draft, host, 'load-balancer'));
+  removeWithHosts(draft, leaving);
+  for (const id of added) {
+    draft.patch('components', id, { priority: nextVrrpPriority(kept) });
+    kept.push(...draft.index.loadBalancers.filter((each) => each.id === id));
+  }
 }
 
 /** Replaces the address of a VIP that no master could hold, because it is in another subnet. */
