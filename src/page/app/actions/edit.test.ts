@@ -58,7 +58,7 @@ describe('a simulation', () => {
   it('keeps the design: undo reverts failures, and nothing is deleted', async () => {
     const workspace = workspaceOf();
     const { document, session } = workspace;
-    document.getState().dispatch({ type: 'rename', id: 'm1', name: 'first' });
+    document.getState().dispatch({ type: 'rename', id: 'host-m1', name: 'first' });
     await edit['toggle-simulation'].run(workspace);
     expect(whyDisabled(edit.undo, workspace)).toBe(reasons.nothingToUndo);
     session.getState().simulate((now) => toggleFailed(now, 'm1'));
