@@ -47,7 +47,7 @@ async function mainJob(page: UserPage, address: string, downloads: string): Prom
   await page.see(byId(testIds.verdictSentence), /^Fails if zone-a/);
 
   await page.click(byId(testIds.step));
-  await page.see(canvas, /^etcd-5$/);
+  await page.see(canvas, /^master-5$/);
 
   await page.click('[data-action="export"]');
   await page.see(`${byId(testIds.dialog)} img`, wholeLabel('export:picture.preview'));
@@ -65,13 +65,13 @@ async function mainJob(page: UserPage, address: string, downloads: string): Prom
   await page.see(byId(testIds.toast), /^Link copied/);
   await page.see(byId(testIds.saveState), wholeLabel('app:saveState.saved'));
   await page.open(address);
-  await page.see(canvas, /^etcd-5$/);
+  await page.see(canvas, /^master-5$/);
 
   const link = await page.paste();
   await page.click('[data-action="show-library"]');
   await page.click('[data-action="new-design"]');
   await page.see(byId(testIds.template('stacked-3-zones')));
   await page.open(link);
-  await page.see(canvas, /^etcd-5$/);
+  await page.see(canvas, /^master-5$/);
   return link;
 }

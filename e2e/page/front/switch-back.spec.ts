@@ -4,6 +4,7 @@ import { expect, test } from '../../support/fixtures.ts';
 import type { DesignerPage } from '../../support/pages/designer-page.ts';
 
 const design = topology()
+  .cluster({ kubernetesVersion: '1.37.1' })
   .loadBalancers(2, { software: 'nginx', healthCheck: 'tcp', port: 9443 })
   .controlPlanes(3)
   .externalEtcd(3)
