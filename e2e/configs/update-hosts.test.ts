@@ -60,8 +60,27 @@ describeWith(['namespaces', 'shellcheck'], 'the README’s step for /etc/hosts',
     expect(status).toBe(1);
   });
 
+  it.each([
+    ['an older address', ['10.9.9.9 master-1']],
+    ['an alias in a line with CRLF', ['10.9.9.9 old MASTER-1\r']],
+    ['a block under a mistyped marker', ['#BEGIN quorate', '10.9.9.9 master-1', end]],
+  ])('ends with the entry that hides a name, and keeps it: %s', async (_, lines) => {
+    const { stdout, status } = await onMaster(
+      { '/etc/hosts': lines },
+      'step 2>&1 && grep -c 10.9.9.9 /etc/hosts',
+    );
+    expect(status).toBe(0);
+    expect(stdout).not.toContain('is up to date');
+    expect(stdout).toMatch(/\n {2}10\.9\.9\.9 master-1\n1\n$/);
+  });
+
   it('keeps other lines and the original file, however often it runs', async () => {
-    const others = ['127.0.1.1 master-1', '10.0.0.11 api.shop.corp', '# 10.8.8.8 api.shop.corp'];
+    const others = [
+      '127.0.1.1 master-1',
+      '10.0.0.11 api.shop.corp',
+      '# 10.8.8.8 api.shop.corp',
+      'fd00::1 master-2',
+    ];
     const { stdout, stderr, status } = await onMaster(
       { '/etc/hosts': [...others, begin, '10.9.9.9 api.shop.corp', end, own] },
       'cp /etc/hosts /run/before && step && step && cmp /run/before /etc/hosts.bak-[0-9]* && cat /etc/hosts',

@@ -2,7 +2,7 @@
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { apiAddressesForHostsFile, dnsName } from '../../design/site/api-endpoint.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { inlineCode } from '../../report/blocks/inline.ts';
+import { inlineCode, joinSentences } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
 import { nodeModules } from '../host-requirements.ts';
 import { containerdDropInFolder } from '../kubernetes/containerd.ts';
@@ -19,8 +19,9 @@ const texts = localizedTexts({
     'The output should end with `/etc/hosts is up to date`. The script backs up the file, and writes only between the lines `# BEGIN quorate` and `# END quorate`, so keep your own entries outside them. It also updates cloud-init’s templates, if there are any, so that the names survive a reboot.',
   otherAddress:
     'If the script finds a missing marker, or another address for {name}, it changes nothing and tells you what to fix.',
-  noMarker:
-    'If the script finds a problem, such as a missing marker, it changes nothing and tells you what to fix.',
+  noMarker: 'If the script finds a missing marker, it changes nothing and tells you what to fix.',
+  hidden:
+    'If the output ends with a list of entries instead, these entries can hide the new addresses. Remove the outdated ones from `/etc/hosts`, and run the script again.',
   runtimeTitle: 'Prepare the container runtime',
   runtime:
     'Load the kernel settings, and restart containerd with its new config. The third line checks that containerd will use the systemd cgroup driver, as the kubelet does.',
@@ -45,7 +46,10 @@ export function prepareNodesSteps(
         title: pinsName ? texts.apiTitle : texts.namesTitle,
         text: pinsName ? message(texts.apiName, data) : texts.names,
         expected: texts.updated,
-        ifFails: pinsName ? message(texts.otherAddress, data) : texts.noMarker,
+        ifFails: joinSentences(
+          pinsName ? message(texts.otherAddress, data) : texts.noMarker,
+          texts.hidden,
+        ),
       },
       () => [`sh ${hostsScriptPath}`],
     ),
