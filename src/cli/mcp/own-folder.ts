@@ -3,10 +3,12 @@ import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'nod
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Voice } from '../edit/voice.ts';
 import { isShareLinkArgument } from '../input/read-bytes.ts';
+import { copiesFolderName } from '../output/save-copies.ts';
 
 const texts = localizedTexts({
   outside: '{path} is outside {folder}. Quorate uses only files in this folder.',
   hidden: '{path} is hidden, like the files of git. Choose a name without a leading dot.',
+  copy: '{path} is among the user’s saved copies. Ask the user to restore the file.',
   special: '{path} is not an ordinary file or folder.',
 });
 
@@ -26,6 +28,7 @@ export async function confinedPath(
   if (names[0] === '..' || isAbsolute(way)) refuse(texts.outside, { path, folder });
   const isHidden = (name: string): boolean => name.startsWith('.') && name !== '.gitignore';
   if (use === 'write' && names.some(isHidden)) refuse(texts.hidden, { path });
+  if (names.some((name) => name.toLowerCase() === copiesFolderName)) refuse(texts.copy, { path });
   const found = await stat(join(folder, way)).catch(() => undefined);
   if (found?.isFile() === false && !found.isDirectory()) refuse(texts.special, { path });
   // Writes `-` as `./-`, because `-` means standard input, which carries the MCP protocol.
