@@ -170,6 +170,10 @@ can_load() (
         ;;
     esac
 )
+# The config in Debian's package of HAProxy serves nothing. conf.d may serve any port but the API's.
+is_unused_haproxy_cfg() {
+    ! sed 's/#.*//' "$1" | grep -qw bind && ! config_of haproxy | grep -w bind | grep -qw "$balancer_port"
+}
 # keep_handwritten PROGRAM CONFIG new|running ADDED REMOVED: reads the lines of the edit. $is_own says
 # whether the config is still Quorate's.
 keep_handwritten() {
@@ -180,8 +184,7 @@ keep_handwritten() {
         [ ! -e "$saved/$1.by-hand" ] || is_own=no
     fi
     if [ "$3" = new ]; then
-        # The config in Debian's package of HAProxy serves nothing.
-        if [ ! -e "$2" ] || { [ "$1" = haproxy ] && ! config_of "$1" | grep -qw bind; }; then is_own=yes; fi
+        if [ ! -e "$2" ] || { [ "$1" = haproxy ] && is_unused_haproxy_cfg "$2"; }; then is_own=yes; fi
     fi
     if [ "$is_own" = yes ]; then
         if is_recording; then rm -f "$saved/$1.by-hand"; fi
