@@ -31,5 +31,5 @@ it('zips more files than the first zip format could count', () => {
     { length: 66_000 },
     (_, at) => ({ path: `f${at}`, content: '', mode: 0o644, syntax: 'text' }) as const,
   );
-  expect(Object.keys(unzipSync(zipBundle({ files })))).toHaveLength(files.length);
+  expect(Object.keys(unzipSync(zipBundle({ files })))).toHaveLength(files.length + 1);
 });

@@ -19,7 +19,7 @@ const texts = {
   },
   critical: { en: 'During this step, the API depends on {hosts}.' },
   newHolder: {
-    en: '{hosts} can take the VIP {address} in this step, but Quorate’s config forwards only the API. If your load balancers serve more there, such as an ingress, first give the new one those sections. For HAProxy, set up `/etc/haproxy/conf.d` as on the others. For NGINX and keepalived, edit the new host’s configs in the `files-…` folders.',
+    en: '{hosts} can take the VIP {address} in this step, but Quorate’s config forwards only the API. If your load balancers serve more there, such as an ingress, first give the new one those sections. For HAProxy, install it on the new host, copy `/etc/haproxy/conf.d` and any `/etc/default/haproxy` there from a running load balancer, and restart it. For NGINX and keepalived, edit the new host’s configs in the `files-…` folders.',
   },
 } satisfies Record<string, Localized>;
 

@@ -49,7 +49,7 @@ export async function leftoverFileWarnings(
   return [
     message(
       {
-        en: 'Left from an earlier export, and not part of this bundle: {paths}. Export into an empty folder, so that nobody uses outdated files. If you have `private/` or `pki/out`, move them there, because they hold your keys and snapshots.',
+        en: 'Left from an earlier export, and not part of this bundle: {paths}. Delete them, so that nobody uses outdated files. First move out any files that you have added there, and keep `pki/out`, which holds your keys.',
       },
       { paths: found.length > mostNames ? [...found.slice(0, mostNames), '…'] : found },
     ),

@@ -101,7 +101,8 @@ function BundleBrowser({ bundle }: { readonly bundle: DesignBundle }): ReactNode
     <div className={styles['panel']} data-testid={testIds.configs}>
       <PanelFrame
         title={t(coversAll ? 'size' : 'sizeAlone', {
-          files: bundle.files.length,
+          // The zip also has the checksum list, which the panel does not show.
+          files: bundle.files.length + 1,
           hosts: bundle.hosts.length,
         })}
         head={
