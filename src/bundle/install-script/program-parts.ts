@@ -1,6 +1,7 @@
 import { defineFunction, shellComments } from '../../format/shell.ts';
 import { etcdInstallScript } from '../etcd/programs.ts';
 import { modulesPackage, nodeModules } from '../host-requirements.ts';
+import { haproxyConfPath, haproxyUserFolder } from '../load-balancer/haproxy.ts';
 import { activeNodeProxyManifest, nodeProxyManifest } from '../shell/remote.ts';
 
 /**
@@ -105,6 +106,11 @@ const updateNodeProxy = defineFunction('update_node_proxy', [
   'fi',
 ]);
 
+const checkOwnHaproxySections = defineFunction('check_own_haproxy_sections', [
+  ...shellComments('Omits -dW, because a warning must not refuse sections that work.'),
+  `[ ! -d ${haproxyUserFolder} ] || check haproxy -c -f "$(new ${haproxyConfPath})" -f ${haproxyUserFolder}`,
+]);
+
 const startLoadBalancer = defineFunction('start_load_balancer SERVICE CONFIG', [
   ...shellComments('A reload keeps connections open. Changed unit limits need a restart.'),
   'run systemctl enable "$1"',
@@ -151,6 +157,7 @@ const startEtcd = defineFunction('start_etcd', [
 ]);
 
 export const programFunctions: readonly string[] = [
+  ...checkOwnHaproxySections,
   ...startLoadBalancer,
   ...checkKeepalived,
   ...startKeepalived,
