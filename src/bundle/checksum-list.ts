@@ -12,11 +12,15 @@ export function checksumOfText(text: string): string {
   return hashOfText(text.replaceAll('\r\n', '\n'));
 }
 
-/** Adds the list to the files of a bundle or plan. */
-export function withChecksumList(files: readonly BundleFile[]): BundleFile[] {
+/**
+ * Adds the list to the files of a bundle or plan.
+ * @param unlisted the path of a file that is the user's work, although the export has it too
+ */
+export function withChecksumList(files: readonly BundleFile[], unlisted?: string): BundleFile[] {
   // Hashes each text once, because the longest scripts are the same on all hosts.
   const known = new Map<string, string>();
-  const lines = files.map(({ path, content }) => {
+  const listed = files.filter(({ path }) => path !== unlisted);
+  const lines = listed.map(({ path, content }) => {
     const checksum = known.get(content) ?? checksumOfText(content);
     known.set(content, checksum);
     return `${checksum}  ${path}\n`;

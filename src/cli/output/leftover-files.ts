@@ -49,7 +49,7 @@ export async function leftoverFileWarnings(
   return [
     message(
       {
-        en: 'Left from an earlier export, and not part of this bundle: {paths}. Delete them, so that nobody uses outdated files. First move out any files that you have added there, and keep `pki/out`, which holds your keys.',
+        en: 'Left from an earlier export, and not part of this bundle: {paths}. Delete them, so that nobody uses outdated files. First move out any files that you have added or edited there, and keep `pki/out`, which holds your keys.',
       },
       { paths: found.length > mostNames ? [...found.slice(0, mostNames), '…'] : found },
     ),
