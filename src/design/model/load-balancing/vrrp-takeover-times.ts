@@ -57,6 +57,16 @@ export function weightCoversPriorityGap(
   return Math.abs(checkWeight) > from - to;
 }
 
+/** Whether the check has a weight with which a failed holder can keep the VIP. */
+export function weightCannotMoveVip(
+  settings: VrrpSettings,
+  priorities: readonly number[],
+): boolean {
+  const [highest, lowest] = [Math.max(...priorities), Math.min(...priorities)];
+  const moves = settings.preempt && weightCoversPriorityGap(settings, highest, lowest);
+  return settings.checkWeight !== 0 && !moves;
+}
+
 /**
  * Whether the holder keeps the VIP although its load balancer has failed. Only the two hosts with
  * the highest priority count.
