@@ -52,6 +52,8 @@ export function diffProgramSettings(
   const keys = new Set([...designed.values.keys(), ...running.values.keys()]);
   // Skips the health check if its script was not read.
   if (isCheckUnknown(running)) keys.delete('check');
+  // Skips the weight if it has no effect, because an import then need not store it.
+  if (running.stopsKeepalived) keys.delete('checkWeight');
   // Skips the interface if the design names none, because install.sh then detects it on the host.
   if (!designed.values.has('interface')) keys.delete('interface');
   const values = [...keys].flatMap((key): HostDifference[] => {

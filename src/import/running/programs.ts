@@ -5,6 +5,7 @@ import { joinWithSpaces } from '../../report/blocks/inline.ts';
 import { isNodeLocal } from '../configs/assemble/evidence.ts';
 import {
   simulateVrrpScripts,
+  stopsKeepalivedOnFailure,
   type JudgedCommands,
 } from '../configs/checks/simulate-vrrp-scripts.ts';
 import type {
@@ -73,6 +74,8 @@ export interface HostProgram {
   readonly values: ReadonlyMap<string, StatedValue>;
   readonly faults: readonly Fault[];
   readonly password?: string | undefined;
+  /** Whether the check script of a VIP stops keepalived whenever it fails. */
+  readonly stopsKeepalived?: boolean;
 }
 
 /** A file with the facts that one reader found in it. */
@@ -150,6 +153,7 @@ function comparableVipProgram(
     ]),
     faults,
     password,
+    stopsKeepalived: stopsKeepalivedOnFailure(fact, judged),
   };
 }
 
