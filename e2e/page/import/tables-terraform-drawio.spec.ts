@@ -138,3 +138,19 @@ test('a folder with too many files is refused, not read in part', async ({ desig
   await designer.dropFiles(...files);
   await expect(designer.page.getByText('more than 5000 files').first()).toBeVisible();
 });
+
+test('an unused shape with two masters is asked about, and becomes their hypervisor', async ({
+  designer,
+}) => {
+  const { page, verdict } = designer;
+  const content = `flowchart TD
+    v[kube-vip 10.0.0.9] --> a[master-1 + etcd] & b[master-2 + etcd] & c[master-3 + etcd]
+    x[Old Tower] --- a & b`;
+  await designer.dropFiles({ name: 'cluster.mmd', content });
+  const note = page.getByText('In the imported diagram, but not part of the topology');
+  await expect(verdict.root).toContainText('if “Old Tower” is no hypervisor');
+  await expect(note).toBeVisible();
+  await page.getByRole('button', { name: 'A hypervisor' }).click();
+  await expect(verdict.root).toContainText('Fails if Old Tower is lost');
+  await expect(note).toBeHidden();
+});

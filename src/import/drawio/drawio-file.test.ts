@@ -189,3 +189,29 @@ it.each(['as containers', 'by their places'])('refuses many boxes inside each ot
     'boxes inside each other',
   );
 });
+
+describe('a text without a line or a border', () => {
+  const hostCountWith = (cells: string) =>
+    designsIn(drawioFileXml(graphModelXml(plain + cells)))[0]?.topology.hosts.length;
+
+  it.each([
+    'Load balancer',
+    'Masters',
+    'Control plane nodes',
+    '3 masters',
+    'Workers',
+    'etcd',
+    '负载均衡层',
+  ])('is no host if it is the caption “%s”', (label) =>
+    expect(hostCountWith(shapeXml('t', label, [0, 200], 'text;html=1;'))).toBe(4),
+  );
+
+  it.each([
+    ['master-4', 'text;', 5],
+    ['worker 10.0.0.21', 'text;', 5],
+    ['2 workers', 'text;', 6],
+    ['Worker', 'text;strokeColor=#000000;', 5],
+  ])('differs from “%s” with the style %s', (label, style, count) => {
+    expect(hostCountWith(shapeXml('t', label, [0, 200], style))).toBe(count);
+  });
+});

@@ -166,6 +166,11 @@ function iconName(style: string): string {
 }
 
 function vertexShapeOf(style: string): FlowchartVertex['shape'] {
+  const lacks = (colour: string): boolean =>
+    new RegExp(`\\b${colour}=(?!none)`).test(style)
+      ? false
+      : /^text\b/.test(style) || style.includes(`${colour}=none`);
+  if (lacks('strokeColor') && lacks('fillColor') && !/\bshape=/.test(style)) return 'text';
   if (/cylinder|datastore|database/.test(style)) return 'cylinder';
   return /\brhombus\b|\.decision\b/.test(style) ? 'diamond' : 'rect';
 }

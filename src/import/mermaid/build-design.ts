@@ -23,6 +23,7 @@ import { defaultNamePrefixOf, type DrawnHost } from './places.ts';
 import { isForwarder } from './relations.ts';
 import { explainImportedShapes } from './review.ts';
 import { providerOf } from './roles.ts';
+import { withUnusedShapes } from './unused-shapes.ts';
 
 /** Builds a topology from the recognised parts of a diagram, with an element list and notes. */
 export function buildDesign(recognised: Recognised): ImportedDesign {
@@ -85,14 +86,14 @@ class Builder extends ElementRows {
     this.#addDevices(domainIds);
     this.#addForwarding();
     this.#linkMastersToEtcd(clusterIds);
-    return {
-      name,
+    const read = withUnusedShapes(this.#recognised.drawing, {
       topology: this.#buildTopology(),
       elements: this.elements,
       shapes: explainImportedShapes(this.#recognised, this.#elementsByShape),
-      notes: this.#notes.allNotes(),
-      kept: this.#notes.unimportedTexts(),
-    };
+    });
+    for (const { node, box, readAs } of read.shapes)
+      if (!box && readAs === 'hypervisor') this.#notes.noteHypervisorShape(node);
+    return { name, ...read, notes: this.#notes.allNotes(), kept: this.#notes.unimportedTexts() };
   }
 
   #buildTopology(): Topology {

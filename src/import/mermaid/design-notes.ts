@@ -1,5 +1,6 @@
 import { message, type Localized, type Message } from '../../design/model/message.ts';
 import { clusterSchema, type LoadBalancer } from '../../design/model/topology.ts';
+import type { FlowchartEdge } from '../flowchart.ts';
 import { originalShapeIdOf } from './drawing.ts';
 import type { Recognised } from './recognised.ts';
 import { shortList, noteTexts } from './note-texts.ts';
@@ -14,6 +15,8 @@ export class DesignNotes {
   readonly #recognised: Recognised;
   /** Ids of shapes that have become elements. */
   readonly #used: ReadonlySet<string>;
+  /** Ids of shapes that have become hypervisors. Their lines say which VMs they run. */
+  readonly #hypervisors = new Set<string>();
   readonly #vipNotes: Message[] = [];
   readonly #eitherSoftware: string[] = [];
   readonly #noSoftware: string[] = [];
@@ -71,6 +74,10 @@ export class DesignNotes {
     this.#withoutEtcd.push(this.#nameOf(part));
   }
 
+  noteHypervisorShape(id: string): void {
+    this.#hypervisors.add(id);
+  }
+
   allNotes(): readonly Message[] {
     const { names, hosts, domains, parts } = this.#recognised;
     const renamed = hosts
@@ -99,7 +106,7 @@ export class DesignNotes {
       ...this.#listNote(noteTexts.renamed, renamed),
       ...this.#listNote(noteTexts.numbered, names.changed),
       ...this.#listNote(noteTexts.addresses, open),
-      ...(domains.length === 0 ? [message(noteTexts.domains)] : []),
+      ...(domains.length + this.#hypervisors.size === 0 ? [message(noteTexts.domains)] : []),
       message(noteTexts.defaults, { version, pods, services }),
       ...(this.#recognised.apiName === undefined ? [message(noteTexts.noApiName)] : []),
       ...this.#listNote(noteTexts.leftOut, this.#leftOutLabels()),
@@ -150,7 +157,7 @@ export class DesignNotes {
   #leftOutLabels(all = false): string[] {
     const { drawing, hosts, domains, apiName } = this.#recognised;
     const outline = drawing.original;
-    const used = new Set(this.#used);
+    const used = new Set([...this.#used, ...this.#hypervisors]);
     if (apiName !== undefined) used.add(originalShapeIdOf(drawing, apiName.shape));
     for (const { box } of [...hosts, ...domains]) {
       if (box !== undefined) used.add(originalShapeIdOf(drawing, box.id));
@@ -178,12 +185,21 @@ export class DesignNotes {
     const outline = drawing.original;
     const labelOf = (id: string): string =>
       oneLine(outline.vertices.get(id)?.label ?? outline.boxes.get(id)?.title ?? id);
-    return relations.unread.map(({ from, to }) => `${labelOf(from)} → ${labelOf(to)}`);
+    return relations.unread
+      .filter((edge) => !this.#placesVm(edge))
+      .map(({ from, to }) => `${labelOf(from)} → ${labelOf(to)}`);
+  }
+
+  #placesVm({ from, to }: Pick<FlowchartEdge, 'from' | 'to'>): boolean {
+    const [hypervisors, used] = [this.#hypervisors, this.#used];
+    return (hypervisors.has(from) && used.has(to)) || (hypervisors.has(to) && used.has(from));
   }
 
   #unusedLabels(): string[] {
-    return this.#recognised.drawing.original.flowchart.edges.flatMap(({ label }) =>
-      label === undefined || / vrrp /.test(toPaddedWords(label)) ? [] : [oneLine(label)],
+    return this.#recognised.drawing.original.flowchart.edges.flatMap(({ label, ...ends }) =>
+      label === undefined || / vrrp /.test(toPaddedWords(label)) || this.#placesVm(ends)
+        ? []
+        : [oneLine(label)],
     );
   }
 

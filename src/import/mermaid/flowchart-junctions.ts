@@ -11,7 +11,7 @@ import {
  */
 export function withoutJunctions(flowchart: Flowchart): Flowchart {
   const dots = flowchart.vertices.filter(
-    ({ label, shape }) => shape === 'other' && label.trim() === '',
+    ({ label, shape }) => (shape === 'other' || shape === 'text') && label.trim() === '',
   );
   let { edges } = flowchart;
   const replaced = new Set<string>();

@@ -47,11 +47,12 @@ export function extractNoteShapes(flowchart: Flowchart): {
 }
 
 /**
- * Whether a vertex is a note: it has the note class, or is a flag shape with an ID such as
+ * Whether a vertex is a note: it has the note class, or is a flag or a text with an ID such as
  * `note2>text]`.
  */
 export function isNoteShape({ id, shape, classes }: FlowchartVertex): boolean {
-  return classes.includes(diagramClasses.note.name) || (shape === 'other' && /^note\d*$/i.test(id));
+  const hasNoteId = (shape === 'other' || shape === 'text') && /^note\d*$/i.test(id);
+  return classes.includes(diagramClasses.note.name) || hasNoteId;
 }
 
 /** The host, device or failure domain that a note on a shape with these elements belongs to. */

@@ -91,6 +91,8 @@ function shapeOf(type: string | undefined): FlowchartVertex['shape'] {
     case 'decision':
     case 'question':
       return 'diamond';
+    case 'text':
+      return 'text';
     default:
       return 'other';
   }

@@ -41,7 +41,10 @@ function printFlowchart(flowchart: Flowchart): string {
           kind: 'vertex',
           id: shape.id,
           label: shape.label,
-          shape: shape.form === 'other' || shape.form === 'box' ? 'circle' : shape.form,
+          shape:
+            shape.form === 'other' || shape.form === 'text' || shape.form === 'box'
+              ? 'circle'
+              : shape.form,
         };
   return printMermaidFlowchart({
     direction: flowchart.direction === 'LR' ? 'LR' : 'TD',

@@ -63,7 +63,7 @@ export function ShapeList({ shapes, corrections, isEdited, onChange }: ShapeList
   // Keep corrected rows visible, although they are no longer uncertain.
   const rows = shapes.filter((shape) => filters[filter](shape) || corrections.has(shape.node));
   const machines = shapes.filter(isHostCandidate).slice(0, mostPlaces);
-  const zones = shapes.filter(({ readAs }) => isDomain(readAs)).slice(0, mostPlaces);
+  const zones = shapes.filter(({ box, readAs }) => box && isDomain(readAs)).slice(0, mostPlaces);
   const correct = (node: string, said: Said | null): void => {
     const next = new Map(corrections);
     if (said === null) next.delete(node);
