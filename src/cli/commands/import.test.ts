@@ -224,6 +224,7 @@ it('says each cause once, and the rest with --verbose', async () => {
       /-> d.json/,
       /2 load balancers, 3 masters/,
       /^Survives/,
+      /open questions/,
       /^--verbose/,
     ].map((line) => expect.stringMatching(line)),
   );
