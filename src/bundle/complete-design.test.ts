@@ -205,11 +205,7 @@ it('begins the README with the verdict of the design, if one of its hosts is dow
 
 it('neither answers nor reopens the question about a VIP across zones', () => {
   const open = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
-  const fromTemplate: Topology = {
-    ...open,
-    network: { ...open.network, hostSubnets: [{ cidr: '10.7.0.0/24', stretched: true }] },
-    checks: { ...open.checks, examples: ['10.7.0.0/24'] },
-  };
+  const fromTemplate = templateById('stacked-3-zones')!.build();
   const states = [open, fromTemplate].map((each) => judge(completeDesign(each).index).state);
   expect(states).toEqual(['depends', 'survives']);
 });

@@ -26,11 +26,12 @@ const known = topology()
   .stacked(3)
   .loadBalancers(2)
   .vip('10.0.0.100')
-  .oneSegment('')
+  .oneSegment()
   .build();
 /** The second load balancer may be in another subnet. */
 const unsure: Topology = {
   ...known,
+  network: { ...known.network, hostSubnets: [] },
   hosts: known.hosts.map((host) =>
     host.id === 'host-lb2' ? { ...host, addresses: ['10.0.4.5'] } : host,
   ),

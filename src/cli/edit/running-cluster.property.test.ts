@@ -5,7 +5,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import {
   isRunningCluster,
   listedUnknownFacts,
-  listsFactOfConfigs,
+  isUnknown,
 } from '../../design/model/checks/unknown-facts.ts';
 import { parseTopology } from '../../design/model/parsing/parse-topology.ts';
 import { countCases } from '../../testing/count-cases.ts';
@@ -40,7 +40,7 @@ it.each([
         design = runCommands(design, ...(answers[choice % answers.length]?.commands ?? []));
         expect(isRunningCluster(design)).toBe(runs);
       }
-      if (design !== read.topology && !listsFactOfConfigs(design)) finished(choices);
+      if (design !== read.topology && !isUnknown(design, 'other-files')) finished(choices);
     }),
     { numRuns: 15 },
   );

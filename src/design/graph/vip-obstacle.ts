@@ -1,5 +1,5 @@
 import { supportsFloatingVip } from '../model/network/environment.ts';
-import { areOnOneSegment } from './segments.ts';
+import { shareLayer2 } from './segments.ts';
 import { indexWithoutAssumptions } from './stated.ts';
 import type { TopologyIndex } from './topology-index.ts';
 import {
@@ -20,14 +20,13 @@ export type VipObstacle = 'cloud' | 'subnets';
  * work.
  */
 export function spansSubnets(index: TopologyIndex, vip: VirtualIp): boolean {
-  if (areOnOneSegment(index, sitesOfVip(index, vip)) === false) return true;
+  if (shareLayer2(index, sitesOfVip(index, vip)) === false) return true;
   const anyAddress = { ...vip, address: '' };
   const strays = vipHostsOutsideSubnet(index, anyAddress);
   if (!strays.some(({ subnet }) => subnet.declared)) return false;
   // Certain if a subnet has an empty `cidr`, which records the user's answer that the zones share
   // no subnet.
-  if (index.topology.network.hostSubnets.some(({ cidr, stretched }) => cidr === '' && !stretched))
-    return true;
+  if (index.topology.network.hostSubnets.some(({ cidr }) => cidr === '')) return true;
   const subnets = vipHostsOf(index, vip).flatMap(
     (host) => subnetOf(index, hostOrNeighbourAddress(index, anyAddress, host) ?? '') ?? [],
   );

@@ -2,7 +2,7 @@ import { cidrContains, ipFamily } from '../model/network/ip.ts';
 import type { FailureDomain, Host } from '../model/topology.ts';
 import { nodeAddress, domainChain, type TopologyIndex } from './topology-index.ts';
 import { apiComponents, hostsOf } from './domains.ts';
-import { areOnOneSegment, segmentAt } from './segments.ts';
+import { shareLayer2 } from './segments.ts';
 import { groupBy } from '../model/utils/group-by.ts';
 import {
   hostOrNeighbourAddress,
@@ -52,8 +52,11 @@ export function vipHostsOutsideSubnet(index: TopologyIndex, endpoint: VirtualIp)
 function straysGivenSegments(index: TopologyIndex, endpoint: VirtualIp, strays: Strays): Strays {
   const holders = vipHostsByPriority(index, endpoint);
   const inside = holders.filter((host) => strays.every((each) => each.host !== host));
-  const isJoined = areOnOneSegment(index, sitesOfVip(index, endpoint)) === true;
-  const home = inside.find((host) => segmentAt(index, host.failureDomain) !== undefined);
+  const vip = vipOrFirstHostAddress(index, endpoint);
+  const isJoined = shareLayer2(index, sitesOfVip(index, endpoint), vip) === true;
+  const home = inside.find((host) =>
+    holders.some((other) => areOnDifferentSegments(index, host, other)),
+  );
   const apart = holders.filter((host) => home && areOnDifferentSegments(index, home, host));
   // Only a holder with an address shows that the VIP's subnet exists. Otherwise the VIP may be mistyped.
   const addressed = inside.filter((host) => hostOrNeighbourAddress(index, endpoint, host));
@@ -115,8 +118,7 @@ function offSubnetHostsByLocation(
   // has denied that (an empty `cidr`).
   const isAnswered = hostSubnets.some(({ cidr }) => cidr === '');
   const located = hostSubnets.filter(({ failureDomain }) => failureDomain !== undefined);
-  if (hostSubnets.some((each) => each.stretched || (!isAnswered && !located.includes(each))))
-    return [];
+  if (shareLayer2(index, []) || (!isAnswered && located.length < hostSubnets.length)) return [];
   const placed = vipHostsByPriority(index, endpoint).flatMap((host) => {
     const [own] = domainChain(index, host.failureDomain).flatMap(({ id }) =>
       hostSubnets.filter(({ failureDomain }) => failureDomain === id),
@@ -201,6 +203,6 @@ export function isInOtherSite(index: TopologyIndex, host: Host, others: readonly
 
 /** Whether two hosts are known to be on different segments. */
 function areOnDifferentSegments(index: TopologyIndex, one: Host, other: Host): boolean {
-  const [a, b] = [segmentAt(index, one.failureDomain), segmentAt(index, other.failureDomain)];
-  return a !== undefined && b !== undefined && a !== b;
+  const places = [one, other].map(({ failureDomain = '' }) => ({ id: failureDomain }));
+  return shareLayer2(index, places) === false;
 }

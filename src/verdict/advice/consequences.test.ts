@@ -7,13 +7,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { compareLosses, compareVerdicts, verdictEffectsOfChanges } from './consequences.ts';
 
-const mine = topology()
-  .zones(3)
-  .stacked(3)
-  .loadBalancers(2)
-  .vip('10.0.0.100')
-  .with(({ network }) => network.hostSubnets.push({ cidr: '', stretched: true }))
-  .build();
+const mine = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').oneSegment().build();
 const move = (host: string, failureDomain: string) =>
   ({ type: 'move-host', host, failureDomain }) as const;
 const setAddress = (id: string, value: string) =>
@@ -62,7 +56,12 @@ it('finds changes that are fatal only together', () => {
 });
 
 it('promises nothing that depends on an unknown fact', () => {
-  const theirs = runCommands(mine, setAddress('host-lb2', '10.0.7.5'));
+  const unstated = {
+    type: 'update-settings',
+    part: 'network',
+    patch: { hostSubnets: [] },
+  } as const;
+  const theirs = runCommands(mine, unstated, setAddress('host-lb2', '10.0.7.5'));
   const { after, isWorse } = compareVerdicts(mine, theirs);
   expect([after.state, isWorse]).toEqual(['depends', true]);
   expect(renderMessage(after.sentence, 'en')).toMatch(

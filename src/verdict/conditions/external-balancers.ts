@@ -1,4 +1,4 @@
-import { enclosingSiteOf, movesByStretchedSubnet } from '../../design/graph/device-cards.ts';
+import { enclosingSiteOf, movesByLayer2 } from '../../design/graph/device-cards.ts';
 import {
   domainsOfKind,
   groupByDomain,
@@ -164,6 +164,6 @@ export const lacksSiteFailover: Condition<ExternalLoadBalancer, 'unknown' | 'sta
   if (siteFailover === 'dns' && ipFamily(address) !== undefined)
     return { says: 'address', severity: 'error', data, stops };
   const assumes = { fact: 'site-failover', element: endpoint.id } as const;
-  const isOpen = siteFailover === undefined && !movesByStretchedSubnet(index, endpoint);
+  const isOpen = siteFailover === undefined && !movesByLayer2(index, endpoint);
   return isOpen && { says: 'unknown', data, assumes };
 };

@@ -5,7 +5,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import { conditionalVerdictText } from '../../testing/open-verdict.ts';
 import { chooseDesigns } from './choose.ts';
 import { describeHostRoles } from './describe-hosts.ts';
-import { usualGoal, type Goal } from './goal.ts';
+import { mayShareNetwork, usualGoal, type Goal } from './goal.ts';
 import { withPastedHosts } from './pasted-hosts.ts';
 
 function goalFrom(text: string, goal = usualGoal): Goal {
@@ -29,7 +29,7 @@ it('takes hosts, zones and addresses from copied cells', () => {
     ['MUC', 1],
     ['BER', 2],
   ]);
-  expect(goal.sharedNetwork).toBe(false);
+  expect([goal.sharedNetwork, mayShareNetwork(goal)]).toEqual([undefined, false]);
   const [recommended] = chooseDesigns(goal);
   const told = describeHostRoles(recommended!, goal).map((each) => renderMessage(each, 'en'));
   expect(told).toEqual([
@@ -58,7 +58,7 @@ it.each(['', '1.2.3.4', Array.from({ length: 9 }, (_, n) => `h${n},10.0.0.${n},z
 
 it('keeps the answer that the zones are routed, even within one /24', () => {
   const list = 'a1 10.4.1.11 fra\nb1 10.4.1.71 muc\nc1 10.4.1.141 ber';
-  expect(goalFrom(list).sharedNetwork).toBe(true);
+  expect(mayShareNetwork(goalFrom(list))).toBe(true);
   const [recommended] = chooseDesigns(goalFrom(list, { ...usualGoal, sharedNetwork: false }));
   expect(virtualIps(indexTopology(recommended!.design))).toEqual([]);
 });

@@ -133,23 +133,6 @@ it.each([1, 3])(
 );
 
 it.each([
-  [[1, 2, 3], 'amber'],
-  [[1, 1, 1], 'green'],
-  [[1, 1, 7], 'green'],
-])('counts on a template’s one network unless the masters contradict it: %j', (thirds, colour) => {
-  const typed = [
-    ['host-lb-1', '10.41.1.5'],
-    ['host-lb-2', '10.41.1.6'],
-    ...thirds.map((third, at) => [`host-master-${at + 1}`, `10.41.${third}.1${at}`] as const),
-  ] as const;
-  const design = typed.reduce(
-    (each, [id, address]) => typeAddress(each, id, address),
-    templateById('stacked-3-zones')!.build(),
-  );
-  expect(judge(indexTopology(design)).colour).toBe(colour);
-});
-
-it.each([
   [
     'with prefixes',
     ['10.41.1.5/24', '10.41.1.6/24', '10.41.1.11/24', '10.41.2.11/24', '10.41.3.11/24'],

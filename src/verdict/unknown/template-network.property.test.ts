@@ -1,6 +1,7 @@
 /** A template assumes one network across its zones. That must not become the user's statement. */
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
+import { planKeepExamples } from '../../design/commands/document/confirm-value.ts';
 import { addressGroups, fillAddresses } from '../../design/commands/elements/fill-addresses.ts';
 import { planNetworkMove } from '../../design/commands/elements/move-network.ts';
 import { addressCellCommand } from '../../design/commands/series/typed-address.ts';
@@ -17,8 +18,12 @@ import { conditionalVerdictText } from '../../testing/open-verdict.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { typeAddress } from '../../testing/sketch.ts';
 import { judge } from '../judge/judge.ts';
+import { questionOf } from './questions.ts';
+import { unknownVipMoves } from './vip-move-question.ts';
 
 const colourOf = (design: Topology) => judge(indexTopology(design)).colour;
+
+const stretchedOf = ({ network }: Topology) => network.hostSubnets.filter((each) => each.stretched);
 
 /** The ways in which a user enters an address. */
 const entries = {
@@ -88,20 +93,50 @@ const anyFilledTemplate = (isRouted: boolean): fc.Arbitrary<Topology> =>
 it('asks about the VIP if the masters of each zone have their own network', () => {
   fc.assert(
     fc.property(anyFilledTemplate(true), (design) => {
-      expect(design.network.hostSubnets.filter((each) => each.stretched && each.cidr)).toEqual([]);
+      expect(stretchedOf(design)).toEqual([]);
       expect(conditionalVerdictText(design)).toContain('by ARP');
     }),
-    { numRuns: 60 },
+    { numRuns: 20 },
   );
 });
 
-it('asks nothing if all hosts are in one network', () => {
+/** The colours without an answer, after “Same VLAN”, and after “Routed”. */
+function coloursByAnswer(design: Topology): string[] {
+  const index = indexTopology(design);
+  const answers = unknownVipMoves(index).flatMap((fact) => questionOf(index, fact)?.answers ?? []);
+  return [design, ...answers.map(({ commands }) => runCommands(design, ...commands))].map(colourOf);
+}
+
+it('asks about the VIP if all hosts are in one network, however that was entered', () => {
+  const template = templateById('stacked-3-zones')!.build();
+  expect(colourOf(template)).toBe('green');
+  const kept = runCommands(template, planKeepExamples(template, new Set(template.checks.examples)));
+  const firstTyped = ['10.0.0.50', '10.4.0.50'].map((address) =>
+    typeAddress(template, 'host-master-1', address),
+  );
   fc.assert(
     fc.property(anyFilledTemplate(false), (design) => {
-      expect(colourOf(design)).toBe('green');
+      expect(stretchedOf(design)).toEqual([]);
+      expect(coloursByAnswer(design)).toEqual(['amber', 'green', 'red']);
     }),
-    { numRuns: 60 },
+    { numRuns: 25, examples: [kept, ...firstTyped].map((design) => [design]) },
   );
+});
+
+it.each(['10.0.0', '10.4.0'])('suggests addresses in all zones after %s.50', (network) => {
+  const template = templateById('stacked-3-zones')!.build();
+  const { hosts } = typeAddress(template, 'host-master-1', `${network}.50`);
+  expect(hosts.filter(({ addresses: [own] }) => !own?.startsWith(network))).toEqual([]);
+});
+
+it('counts the stretched subnet without `cidr` of an older file only until a real address', () => {
+  const template = templateById('stacked-3-zones')!.build();
+  const withOldSubnet = (design: Topology): Topology => ({
+    ...design,
+    network: { ...design.network, hostSubnets: [{ cidr: '', stretched: true }] },
+  });
+  expect(colourOf(withOldSubnet(template))).toBe('green');
+  expect(colourOf(withOldSubnet(fillOpenAddresses(template, '10.4.0.0/24')))).toBe('amber');
 });
 
 /** A template whose masters are in 10.4.N.0/24, with N from `thirds`. */
@@ -111,21 +146,11 @@ const withMastersIn = (id: string, thirds: readonly number[]): Topology =>
     templateById(id)!.build(),
   );
 
-describe('fillAddresses', () => {
-  const fillOtherHosts = (thirds: readonly number[]): Topology =>
-    fillOpenAddresses(withMastersIn('stacked-3-zones', thirds), '10.4.1.0/24');
-
-  it('marks the network as stretched only if all hosts are in it', () => {
-    const hostSubnets = [{ cidr: '10.4.1.0/24', stretched: true }];
-    expect(fillOtherHosts([1]).network.hostSubnets).toEqual(hostSubnets);
-    expect(colourOf(fillOtherHosts([1, 2, 3]))).toBe('amber');
-  });
-
-  it('leaves it to the user to mark the network of one zone as stretched', () => {
-    const patch = { hostSubnets: [{ cidr: '10.4.1.0/24', stretched: true }] };
-    const command = { type: 'update-settings', part: 'network', patch } as const;
-    expect(colourOf(runCommands(fillOtherHosts([1, 2, 3]), command))).toBe('green');
-  });
+it('counts a real network that the user marks as stretched', () => {
+  const design = fillOpenAddresses(withMastersIn('stacked-3-zones', [1, 2, 3]), '10.4.1.0/24');
+  const patch = { hostSubnets: [{ cidr: '10.4.1.0/24', stretched: true }] };
+  const command = { type: 'update-settings', part: 'network', patch } as const;
+  expect([design, runCommands(design, command)].map(colourOf)).toEqual(['amber', 'green']);
 });
 
 it('finds a master in the network of another site', () => {

@@ -6,6 +6,7 @@ import { runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { answerFirstQuestion } from '../../testing/open-verdict.ts';
+import { switchFront } from '../advice/switches/switch-front.ts';
 import { checkDesign } from '../diagnostics/run.ts';
 import { questionOf } from './questions.ts';
 import { judge } from '../judge/judge.ts';
@@ -97,7 +98,6 @@ describe('a VIP across zones', () => {
 
   it.each([
     ['a stretched subnet', across().oneSegment()],
-    ['a blank subnet', across().oneSegment('')],
     [
       'the answer about the provider',
       across().cluster({ environment: 'other', movableAddress: true }),
@@ -115,5 +115,47 @@ describe('a VIP across zones', () => {
     expect([...diagnostics, ...conditional].map(({ rule }) => rule)).not.toContain(
       'lb/vip-l2-stretch',
     );
+  });
+});
+
+describe('the answer “Same VLAN”', () => {
+  const unanswered = topology()
+    .zones(3)
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .with(({ network }) => (network.hostSubnets = []))
+    .build();
+  const switched = (design: Topology, front: 'external' | 'pair'): Topology => {
+    const draft = new DesignDraft(indexTopology(design));
+    switchFront(draft, front);
+    return draft.index.topology;
+  };
+  const openFactsOf = (design: Topology) =>
+    judge(indexTopology(design)).facts.map(({ fact }) => fact);
+  const afterAnswer = (design: Topology, key: string): Topology => {
+    const index = indexTopology(design);
+    const { answers } = questionOf(index, judge(index).facts[0]!)!;
+    return runCommands(design, ...answers.find((each) => each.key === key)!.commands);
+  };
+
+  it('survives a switch to an appliance and back', () => {
+    const appliance = switched(afterAnswer(unanswered, 'yes'), 'external');
+    expect([unanswered, appliance, switched(appliance, 'pair')].map(openFactsOf)).toEqual([
+      ['subnet'],
+      [],
+      [],
+    ]);
+  });
+
+  it('follows from the same answer for an appliance', () => {
+    const appliance = afterAnswer(switched(unanswered, 'external'), 'subnet');
+    expect(openFactsOf(switched(appliance, 'pair'))).toEqual([]);
+  });
+
+  it('does not count for an appliance outside the networks of the hosts', () => {
+    const appliance = switched(afterAnswer(unanswered, 'yes'), 'external');
+    const endpoints = appliance.endpoints.map((each) => ({ ...each, address: '172.16.0.10' }));
+    expect(openFactsOf({ ...appliance, endpoints })).toEqual(['site-failover']);
   });
 });

@@ -127,7 +127,7 @@ it('calls no example wrong', () => {
   expect(
     runDiagnostics(indexTopology(moved)).filter(({ severity }) => severity !== 'info'),
   ).toEqual([]);
-  expect(printedVerdict(moved)).toBe(printedVerdict(template()));
+  expect(printedVerdict(moved)).toMatch(/^Survives any one host or zone, if an address can move/);
 });
 
 it('still sees that a VIP cannot move between the example subnets of two zones', () => {

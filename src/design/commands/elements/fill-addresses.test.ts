@@ -77,9 +77,9 @@ it.each([
   expect(refusal && renderMessage(refusal, 'en')).toContain(reason);
 });
 
-it('replaces the example subnet of a template, which stays stretched', () => {
+it('replaces the example subnet of a template with one that is not stretched', () => {
   const after = filledDesign(templateById('stacked-3-zones')!.build(), '172.16.4.0/22');
-  expect(after.network.hostSubnets).toEqual([{ cidr: '172.16.4.0/22', stretched: true }]);
+  expect(after.network.hostSubnets).toEqual([{ cidr: '172.16.4.0/22', stretched: false }]);
   expect(after.checks.examples).toEqual(['eth0']);
 });
 

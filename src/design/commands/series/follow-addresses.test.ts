@@ -89,7 +89,7 @@ it('gives a new host no network that a typed one would not give it', () => {
 it('leaves the addresses after a typed one to its role, and replaces the examples of a template', () => {
   const design = typeAddress(template(), idOf(template(), 'master-1'), '10.6.1.11');
   expect(lastBytes(design)).toBe('10 14 15 11 12 13 21 22 23');
-  expect(design.network.hostSubnets).toEqual([{ cidr: '', stretched: true }]);
+  expect(design.network.hostSubnets).toEqual([]);
   expect(lastBytes(typeAddress(design, idOf(design, 'api-vip'), '10.6.1.254'))).toBe(
     '254 10 14 11 12 13 21 22 23',
   );
@@ -112,10 +112,7 @@ describe('a prefix', () => {
     'in %s states the network',
     (text) => {
       const design = typeAddress(template(), idOf(template(), 'master-1'), text);
-      expect(design.network.hostSubnets).toEqual([
-        { cidr: '', stretched: true },
-        { cidr: '10.6.0.0/22', stretched: false },
-      ]);
+      expect(design.network.hostSubnets).toEqual([{ cidr: '10.6.0.0/22', stretched: false }]);
       expect(addressesWithMarks(design)).toContain('10.6.1.21 (10.6.1.22) (10.6.1.23)');
     },
   );
@@ -159,10 +156,7 @@ describe('a typed network', () => {
     expect(realNetworksOf(indexTopology(design))).toEqual([
       { cidr: '10.0.0.0/24', declared: true },
     ]);
-    expect(design.network.hostSubnets).toEqual([
-      { cidr: '10.0.0.0/24', stretched: false },
-      { cidr: '', stretched: true },
-    ]);
+    expect(design.network.hostSubnets).toEqual([{ cidr: '10.0.0.0/24', stretched: false }]);
     expect(shownNames(design)).toContain('cp1 (cp2) (cp3)');
   });
 

@@ -10,6 +10,7 @@ import {
   type Cidr,
   type IpFamily,
 } from '../../model/network/ip.ts';
+import { hasZonalSubnets } from '../../model/network/environment.ts';
 import { hasHolders } from '../../model/schema/endpoint-traits.ts';
 import type { Host, Topology } from '../../model/topology.ts';
 import { groupBy } from '../../model/utils/group-by.ts';
@@ -17,7 +18,12 @@ import { isDualStack } from '../elements/fill-addresses.ts';
 import { takenAddresses } from '../parts/free-addresses.ts';
 import { hostsByLayer, layerRank } from '../table/row-order.ts';
 import { assignAddresses } from './assign-addresses.ts';
-import { networkReaches, peerReaching, subnetsStatedFor } from './next-address.ts';
+import {
+  hasNetworkAcrossSites,
+  networkReaches,
+  peerReaching,
+  subnetsStatedFor,
+} from './next-address.ts';
 
 /** A VIP or a host. */
 export interface AddressRow {
@@ -155,6 +161,14 @@ export function followingAddresses(
   const realNetworks = new Set(
     rows.flatMap(({ real }) => real.map((each) => subnetOf(facts, each)?.cidr)),
   );
+  // Examples that span the sites go on doing so, until a second site has a real address.
+  const realSites = new Set(
+    rows.flatMap(({ host, real }) => (host && real.length > 0 ? [networkSiteOf(facts, host)] : [])),
+  );
+  const guesses =
+    realSites.size === 1 &&
+    !hasZonalSubnets(before.cluster) &&
+    hasNetworkAcrossSites(indexTopology(before));
   const peers = new Map<string, Host | undefined>();
   const peerOf = ({ id, failureDomain }: Host, family: IpFamily): Host | undefined => {
     const kind = mainComponentKind(index.componentsOnHost.get(id) ?? []);
@@ -162,7 +176,10 @@ export function followingAddresses(
     if (!peers.has(key))
       peers.set(
         key,
-        peerReaching(facts, kind === 'empty' ? undefined : kind, failureDomain, { family }),
+        peerReaching(facts, kind === 'empty' ? undefined : kind, failureDomain, {
+          family,
+          guesses,
+        }),
       );
     return peers.get(key);
   };
@@ -185,7 +202,7 @@ export function followingAddresses(
       (some) =>
         some
           .flatMap(({ address }) => networkAt([address], family)?.cidr ?? [])
-          .find((cidr) => networkReaches(facts, cidr, place)),
+          .find((cidr) => networkReaches(facts, cidr, place, guesses)),
     );
     // An example in a network that the user has entered stays there, unless its site has another.
     const present = networkAt(row.addresses, family);

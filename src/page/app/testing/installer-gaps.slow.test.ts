@@ -72,7 +72,7 @@ describe.each(Object.entries(designs))('the installer’s gap %s', (gap, design)
   });
 
   it('is only a note without buttons in a running cluster', () => {
-    const running = { ...design, checks: { ...design.checks, imported: true } };
+    const running = { ...design, checks: { ...design.checks, running: true } };
     const { statement, diagnostics } = new LineUser(running).assessment;
     const note = diagnostics.find(({ data }) => 'installerGap' in data)!;
     expect([statement.colour, note.severity]).toEqual(['green', 'info']);

@@ -11,6 +11,8 @@ export interface HostsTableState {
   readonly rowsNow: () => readonly (readonly HostsTableCell[])[];
   /** The first error of each cell, by its key. */
   readonly errors: ReadonlyMap<string, ExplainedDiagnostic>;
+  /** The notes about valid addresses that seem mistyped, by the key of their cell. */
+  readonly doubts: ReadonlyMap<string, ExplainedDiagnostic>;
   /** Why the design did not take what is typed in a cell, by its key. */
   readonly refusals: ReadonlyMap<string, string>;
   readonly refuse: (key: string, reason: string | undefined) => void;

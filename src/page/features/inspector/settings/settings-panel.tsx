@@ -25,7 +25,12 @@ import { visibleProperties, useSettingsSubject, type FormSubject } from '../subj
 import { useFocusRequestedSetting } from '../use-focus-requested-setting.ts';
 import { settingGroups, settingFolds, type SettingKey } from './layout.ts';
 import styles from './settings.module.css';
-import { SurvivalGoalSelect, SubnetList, CommonRoundTripField } from './short-forms.tsx';
+import {
+  NotInstalledSwitch,
+  SurvivalGoalSelect,
+  SubnetList,
+  CommonRoundTripField,
+} from './short-forms.tsx';
 import { texts } from './texts.ts';
 import { useClusterSubject } from './use-cluster-subject.ts';
 
@@ -115,6 +120,7 @@ function AllSettings({ subjects }: { subjects: Subjects }): ReactElement {
             {settingGroups[group].filter(isShown).map((id) => (
               <SettingInput key={id} id={id} subjects={subjects} />
             ))}
+            {group === 'cluster' && <NotInstalledSwitch />}
             {group === 'network' && (
               <>
                 <div className={styles['double']}>

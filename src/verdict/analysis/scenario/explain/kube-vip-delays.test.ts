@@ -36,7 +36,7 @@ it('covers the failover of 23.8 s that was measured with the timers of k3s', () 
 });
 
 it('calls the lease time assumed only in a running cluster', () => {
-  const running = { ...stacked, checks: { ...stacked.checks, imported: true } };
+  const running = { ...stacked, checks: { ...stacked.checks, running: true } };
   expect(effectOf(running, 'host-m1')).toContain('the assumed 15 s');
   expect(effectOf(stacked, 'host-m1')).toMatch(/^Requests hang for up to \d+ s\.$/);
 });

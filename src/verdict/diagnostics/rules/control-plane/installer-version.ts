@@ -1,3 +1,4 @@
+import { runsPlannedVersion } from '../../../../design/model/checks/unknown-facts.ts';
 import { installers, isDistribution } from '../../../../design/model/control-plane/installer.ts';
 import {
   installerVersionGap,
@@ -27,10 +28,11 @@ export const rule = ruleOnDesign({
   folds: 'installation',
   field: 'kubernetesVersion',
   references: [references.model],
-  wrong: ({ topology: { cluster, checks } }) => {
+  wrong: ({ topology }) => {
+    const { cluster } = topology;
     const { installer: id = 'kubeadm', kubernetesVersion: version } = cluster;
     const gap = versionGapOf(cluster);
-    if (gap === undefined || checks.runningVersion === version) return false;
+    if (gap === undefined || runsPlannedVersion(topology)) return false;
     const data = { installer: installers[id].name, version, ...gap };
     if (!isDistribution(id)) return { says: 'lacks', data };
     // A distribution keeps a release for each older version, and may have published a newer one.

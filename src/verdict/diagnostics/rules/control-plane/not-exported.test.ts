@@ -81,7 +81,7 @@ ruleTester(rule, {
     {
       name: 'an external etcd in a running cluster of k0s',
       topology: withExternalEtcd('k0s').with(({ checks }) => {
-        checks.imported = true;
+        checks.running = true;
       }),
       diagnostics: [{ messageId: 'running', severity: 'info' }],
       fix: 'none',

@@ -52,7 +52,7 @@ ruleTester(rule, {
     {
       name: 'slow checks in an import, whose delay is not known',
       topology: withDelay(undefined, { checkInterval: 10 }).with(({ checks }) => {
-        checks.imported = true;
+        checks.running = true;
       }),
       diagnostics: [{ messageId: 'imported', data: { window: 30 } }],
       fix: 'none',

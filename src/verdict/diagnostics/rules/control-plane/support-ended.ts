@@ -1,3 +1,4 @@
+import { runsPlannedVersion } from '../../../../design/model/checks/unknown-facts.ts';
 import { firstMinorWithV1beta4, supportEnd } from '../../../../design/model/releases/kubernetes.ts';
 import { usualKubernetesVersion } from '../../../../design/model/releases/installers.ts';
 import { isOlder, parseRelease } from '../../../../design/model/releases/release.ts';
@@ -20,14 +21,14 @@ export const rule = ruleOnDesign({
   field: 'kubernetesVersion',
   references: ['Kubernetes, Patch Releases: https://kubernetes.io/releases/patch-releases/'],
   needs: { release: knownKubernetesVersion },
-  wrong: ({ topology: { cluster, checks } }, { release, today }) => {
-    const version = cluster.kubernetesVersion;
+  wrong: ({ topology }, { release, today }) => {
+    const version = topology.cluster.kubernetesVersion;
     const day = supportEnd(release);
     if (today === undefined) return false;
     if (day !== undefined) return day < today && { says: 'ended', data: { version, day } };
     // Report such an old version only if the cluster already runs it. Otherwise
     // control-plane/api-version reports an error.
-    const isOld = release.minor < firstMinorWithV1beta4 && checks.runningVersion === version;
+    const isOld = release.minor < firstMinorWithV1beta4 && runsPlannedVersion(topology);
     return isOld && { says: 'longAgo', data: { version } };
   },
   // In an old copy of Quorate, `target` can be older than `release`, or without support itself.

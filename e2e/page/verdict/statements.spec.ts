@@ -1,0 +1,52 @@
+import { topology, type TopologyBuilder } from '../../../src/testing/topology-builder.ts';
+import { expectAccessible } from '../../support/expect-accessible.ts';
+import { expect, test } from '../../support/fixtures.ts';
+
+const fileOf = (design: TopologyBuilder) => ({
+  name: 'shop.topology.json',
+  content: JSON.stringify(design.build()),
+});
+
+test('Settings says that a cluster runs, and its switch makes it a planned one', async ({
+  designer,
+  page,
+}) => {
+  const running = topology('shop')
+    .cluster({ installer: 'k0s' })
+    .stacked(3)
+    .with(({ checks }) => (checks.running = true));
+  await designer.openFiles(fileOf(running));
+  await designer.canvas.decisions.filter({ hasText: /^1\./ }).click();
+  await expect(page.getByText('This design counts as a running cluster.')).toBeVisible();
+  await page.getByRole('switch', { name: 'This cluster is not installed yet' }).click();
+  await expect(page.getByText('This design counts as a planned cluster.')).toBeVisible();
+  expect((await designer.topology()).checks.running).toBe(false);
+});
+
+test('Hosts asks about a lone address, until the user says that it is right', async ({
+  designer,
+  page,
+}) => {
+  const mistyped = topology('shop')
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .with(({ hosts }) => (hosts[2]!.addresses = ['10.9.0.13']));
+  await designer.openFiles(fileOf(mistyped));
+  await designer.canvas.shape('vip', 'vip').getByText('10.0.0.100:6443').dblclick();
+  const question = page.locator('[data-panel=hosts]').getByText('Is 10.9.0.13 right for');
+  await expect(question).toBeVisible();
+  await expectAccessible(designer, 'a lone address', '[data-panel=hosts]');
+  await page.getByRole('button', { name: 'It is right' }).click();
+  await expect(question).toHaveCount(0);
+  await expect(designer.hostsCell('Address of master-3')).toBeFocused();
+});
+
+test('one click raises the goal of a design that survives a zone', async ({ designer }) => {
+  const spread = topology('shop').zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100');
+  await designer.openFiles(fileOf(spread.oneSegment()));
+  const raise = designer.canvas.decisions.filter({ hasText: 'Require a zone too' });
+  await raise.click();
+  await expect(raise).toHaveCount(0);
+  expect((await designer.topology()).checks.profile).toBe('multi-zone');
+});

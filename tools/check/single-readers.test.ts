@@ -1,0 +1,52 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+
+const src = path.resolve(import.meta.dirname, '../../src');
+
+/** The code of `design` and `verdict` by its path, without comments and texts. */
+const sources = ['design', 'verdict']
+  .flatMap((folder) =>
+    readdirSync(path.join(src, folder), { recursive: true, encoding: 'utf8' }).map(
+      (name) => `${folder}/${name.replaceAll('\\', '/')}`,
+    ),
+  )
+  .filter((file) => file.endsWith('.ts') && !file.includes('.test.'))
+  .map((file) => ({
+    file,
+    code: readFileSync(path.join(src, file), 'utf8').replaceAll(
+      /\/\*[\s\S]*?\*\/|\/\/.*|'[^'\n]*'/g,
+      (text) => (/^'\w+'$/.test(text) ? text : ''),
+    ),
+  }));
+
+const filesWith = (pattern: RegExp): string[] =>
+  sources.flatMap(({ file, code }) => (pattern.test(code) ? path.basename(file) : [])).toSorted();
+
+/** Matches `x.field`, `x['field']` and `{ field }`, but not the key in `{ field: value }`. */
+const readOf = (fields: string): RegExp =>
+  new RegExp(String.raw`(?:\.|\[')(?:${fields})\b|[{,]\s*(?:${fields})\s*(?:[,}]|= )`);
+
+it('lets only `shareLayer2` say whether sites share a layer-2 network', () => {
+  expect(filesWith(readOf('stretched|segment'))).toEqual([
+    'example-values.ts', // clears the `stretched` of a template
+    'move-network.ts', // keeps the user's `stretched`
+    'segments.ts',
+    'vip-move-question.ts', // stores the answer
+  ]);
+});
+
+it('lets only `isRunningCluster` say whether a cluster runs', () => {
+  const ofChecks = new RegExp(
+    String.raw`checks\.(?:running|imported|runningVersion)\b|\b(?:running|imported|runningVersion)\b[^{}]*\} = [\w.]*checks\b`,
+  );
+  expect(filesWith(ofChecks)).toEqual([
+    'drop-answered-facts.ts', // stores `running` in an older file
+    'unknown-facts.ts',
+  ]);
+  expect(filesWith(/\bisImportResult\(/)).toEqual(['unknown-facts.ts']);
+});
+
+it('offers no fix or answer that sets `checks.running`, because that can turn red into green', () => {
+  expect(filesWith(/\brunning: (?:true|false|undefined|!)/)).toEqual(['drop-answered-facts.ts']);
+});
