@@ -264,7 +264,7 @@ it('keeps addresses, and invents none', () => {
     ['10.4.1.7'],
     ['10.4.2.7'],
   ]);
-  expect(network.hostSubnets).toEqual([{ cidr: '10.4.0.0/22', stretched: true }]);
+  expect(network.hostSubnets).toEqual([]);
   expect(endpoints[0]).toMatchObject({ kind: 'kube-vip', address: '' });
   expect(checks.unknown).toEqual([{ fact: 'vip-address', element: 'vip-1' }]);
   const [separate] = chooseDesigns({ ...usualGoal, zones: towns, sharedNetwork: false });
