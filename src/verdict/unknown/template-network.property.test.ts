@@ -101,7 +101,7 @@ it('asks about the VIP if the masters of each zone have their own network', () =
 });
 
 /** The colours without an answer, after “Same VLAN”, and after “Routed”. */
-function coloursByAnswer(design: Topology): string[] {
+function coloursByAnswer(design: Topology) {
   const index = indexTopology(design);
   const answers = unknownVipMoves(index).flatMap((fact) => questionOf(index, fact)?.answers ?? []);
   return [design, ...answers.map(({ commands }) => runCommands(design, ...commands))].map(colourOf);
