@@ -18,7 +18,7 @@ import {
   exampleDomain,
   withExampleValues,
   withoutEmptyExampleSubnets,
-} from '../design/model/checks/example-values.ts';
+} from '../design/model/provenance/example-values.ts';
 import { ipFamily, nthAddress, parseCidr } from '../design/model/network/ip.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
@@ -26,7 +26,7 @@ import {
   isUnknown,
   listedUnknownFacts,
   type FactId,
-} from '../design/model/checks/unknown-facts.ts';
+} from '../design/model/provenance/unknown-facts.ts';
 import {
   unfilledValueLabel,
   unfilledValuesOf,

@@ -1,5 +1,5 @@
 import { vipHostsOf, virtualIps } from '../design/graph/virtual-ips.ts';
-import { exampleInterface } from '../design/model/checks/example-values.ts';
+import { exampleInterface } from '../design/model/provenance/example-values.ts';
 import { installers, type InstallerId } from '../design/model/control-plane/installer.ts';
 import { localizedTexts, message, verbatim, type Message } from '../design/model/message.ts';
 import { propertyLabels } from '../design/model/properties/registry.ts';

@@ -1,4 +1,4 @@
-import type { LeftOut } from '../design/model/checks/left-out.ts';
+import type { LeftOut } from '../design/model/provenance/left-out.ts';
 import { limits } from '../design/model/schema/primitives.ts';
 import type { Topology } from '../design/model/topology.ts';
 

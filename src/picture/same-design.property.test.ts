@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withDeviceCards } from '../design/graph/device-cards.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
-import { withExampleValues } from '../design/model/checks/example-values.ts';
+import { withExampleValues } from '../design/model/provenance/example-values.ts';
 import { renderMessage } from '../design/model/message.ts';
 import { hasChosenAddress } from '../design/model/schema/endpoint-traits.ts';
 import { type Topology, topologySchema } from '../design/model/topology.ts';

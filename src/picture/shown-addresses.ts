@@ -1,5 +1,5 @@
 import { indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
-import { isExample, isExampleName } from '../design/model/checks/example-values.ts';
+import { isExample, isExampleName } from '../design/model/provenance/example-values.ts';
 import { memoizeWeak } from '../design/model/utils/memoize.ts';
 import { hasChosenAddress } from '../design/model/schema/endpoint-traits.ts';
 import type { Topology } from '../design/model/topology.ts';

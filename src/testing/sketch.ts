@@ -1,8 +1,8 @@
 import { planTypedName } from '../design/commands/series/follow.ts';
 import { planTypedAddress } from '../design/commands/series/typed-address.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
-import { isExample } from '../design/model/checks/example-values.ts';
-import { hasSuggestedName } from '../design/model/checks/suggested-names.ts';
+import { isExample } from '../design/model/provenance/example-values.ts';
+import { hasSuggestedName } from '../design/model/provenance/suggested-names.ts';
 import type { FailureDomainKind, Topology } from '../design/model/topology.ts';
 import { runCommands } from './run-commands.ts';
 import { topology } from './topology-builder.ts';

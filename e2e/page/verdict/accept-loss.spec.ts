@@ -1,4 +1,4 @@
-import { fatalLossRule } from '../../../src/design/model/checks/waivers.ts';
+import { fatalLossRule } from '../../../src/design/model/requirements/waivers.ts';
 import { topology } from '../../../src/testing/topology-builder.ts';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';

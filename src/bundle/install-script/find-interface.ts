@@ -1,4 +1,4 @@
-import { exampleInterface } from '../../design/model/checks/example-values.ts';
+import { exampleInterface } from '../../design/model/provenance/example-values.ts';
 import { interfaceComments } from '../../design/site/found-interface.ts';
 import { defineFunction, shellComments, sh } from '../../format/shell.ts';
 

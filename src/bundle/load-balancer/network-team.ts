@@ -24,7 +24,7 @@ import { balancerRequirements, usualTimes } from './requirements.ts';
 import { isHealthCheckedDns } from '../../design/model/load-balancing/dns-settings.ts';
 import { gslbRequestSection } from './checked-name.ts';
 import { unknownDeviceFacts } from '../../verdict/unknown/device-question.ts';
-import { isExample } from '../../design/model/checks/example-values.ts';
+import { isExample } from '../../design/model/provenance/example-values.ts';
 import { dnsNameOrIp } from '../../design/site/api-endpoint.ts';
 
 export const networkTeamPage = 'network-team.md';

@@ -1,5 +1,5 @@
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
-import { faultTexts } from '../../design/model/checks/faults.ts';
+import { faultTexts } from '../../design/model/provenance/faults.ts';
 import { message, type Localized, type Message } from '../../design/model/message.ts';
 import type { Host, Topology } from '../../design/model/topology.ts';
 

@@ -2,7 +2,7 @@ import { nameOf } from '../../design/graph/name-of.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { virtualIps, vipHostsOf } from '../../design/graph/virtual-ips.ts';
 import { canonicalIp } from '../../design/model/network/ip.ts';
-import { isExample } from '../../design/model/checks/example-values.ts';
+import { isExample } from '../../design/model/provenance/example-values.ts';
 import { hasProxy } from '../../design/model/load-balancing/load-balancer-settings.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { Topology, Host } from '../../design/model/topology.ts';
@@ -10,7 +10,7 @@ import {
   factNames,
   isUnknown,
   listedUnknownFacts,
-} from '../../design/model/checks/unknown-facts.ts';
+} from '../../design/model/provenance/unknown-facts.ts';
 import {
   unfilledValueLabel,
   unfilledValuesOf,

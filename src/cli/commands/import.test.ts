@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { checkedPlan } from '../../change/checked-plan.ts';
 import { applyCommand } from '../../design/commands/apply.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { withoutFaults } from '../../design/model/checks/faults.ts';
+import { withoutFaults } from '../../design/model/provenance/faults.ts';
 import { topologySchema } from '../../design/model/topology.ts';
 import { designAsRunning } from '../../import/open/design-as-running.ts';
 import { haproxyFile, keepalivedFile } from '../../testing/imported.ts';

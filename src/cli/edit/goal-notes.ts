@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { hostsLackingLocation } from '../../design/graph/unplaced.ts';
-import { survivalGoalOf } from '../../design/model/checks/survival-goal.ts';
+import { survivalGoalOf } from '../../design/model/requirements/survival-goal.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { describeDemand } from '../../verdict/analysis/describe-demand.ts';

@@ -4,7 +4,7 @@ import { nextSketchStep } from '../../design/commands/layers/sketch-steps.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { isUnknown } from '../../design/model/checks/unknown-facts.ts';
+import { isUnknown } from '../../design/model/provenance/unknown-facts.ts';
 import { captionOf } from '../../picture/files/drawn/caption.ts';
 import { withAddressesByName } from '../../testing/planned.ts';
 import { runCommands } from '../../testing/run-commands.ts';

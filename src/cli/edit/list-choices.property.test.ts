@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { emptyTopology, type Topology } from '../../design/model/topology.ts';
-import { isUnknown } from '../../design/model/checks/unknown-facts.ts';
+import { isUnknown } from '../../design/model/provenance/unknown-facts.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { hostsAsLines, designFromPastedHosts } from '../../testing/pasted-rows.ts';
 import type { CliEnvironment } from '../command.ts';

@@ -1,4 +1,4 @@
-import { skippedInputLines } from '../../design/model/checks/left-out.ts';
+import { skippedInputLines } from '../../design/model/provenance/left-out.ts';
 import type { GivenConfig } from '../../import/configs/read-configs.ts';
 import type { ImportCandidate } from '../../import/import-candidate.ts';
 import type { ImportedDesign } from '../../import/importer.ts';

@@ -6,7 +6,7 @@ import {
   isRunningCluster,
   listedUnknownFacts,
   isUnknown,
-} from '../../design/model/checks/unknown-facts.ts';
+} from '../../design/model/provenance/unknown-facts.ts';
 import { parseTopology } from '../../design/model/parsing/parse-topology.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { haproxyFile } from '../../testing/imported.ts';

@@ -1,5 +1,5 @@
 import { memoizeWeak } from '../model/utils/memoize.ts';
-import { withoutAssumedValues } from '../model/checks/unknown-facts.ts';
+import { withoutAssumedValues } from '../model/provenance/unknown-facts.ts';
 import { indexTopology, type TopologyIndex } from './topology-index.ts';
 
 /**

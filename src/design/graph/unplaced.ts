@@ -1,6 +1,6 @@
 import { memoizeWeak } from '../model/utils/memoize.ts';
 import type { FailureDomain, FailureDomainKind, Host } from '../model/topology.ts';
-import { findUnknownFact } from '../model/checks/unknown-facts.ts';
+import { findUnknownFact } from '../model/provenance/unknown-facts.ts';
 import { apiComponents, domainsOfKind, hostsOf, outermostFirst } from './domains.ts';
 import { domainChain, type TopologyIndex } from './topology-index.ts';
 

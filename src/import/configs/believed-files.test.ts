@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { hasRejectedFile } from '../../design/model/checks/left-out.ts';
+import { hasRejectedFile } from '../../design/model/provenance/left-out.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { verdictReport } from '../../report/verdict-report.ts';
 import { importedDesign } from '../../testing/host-files.ts';

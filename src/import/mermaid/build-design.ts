@@ -7,7 +7,7 @@ import { loadBalancerSoftware } from '../../design/model/schema/components.ts';
 import { hasHolders, endpointKindHas } from '../../design/model/schema/endpoint-traits.ts';
 import { noteLimits } from '../../design/model/schema/notes.ts';
 import { topologySchema, type ComponentKind, type Topology } from '../../design/model/topology.ts';
-import type { FactId } from '../../design/model/checks/unknown-facts.ts';
+import type { FactId } from '../../design/model/provenance/unknown-facts.ts';
 import { ElementRows } from '../element-rows.ts';
 import type { StatedFacts } from '../flowchart.ts';
 import type { ImportedDesign } from '../importer.ts';

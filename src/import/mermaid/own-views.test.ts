@@ -3,7 +3,7 @@ import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { isUnknown } from '../../design/model/checks/unknown-facts.ts';
+import { isUnknown } from '../../design/model/provenance/unknown-facts.ts';
 import { drawView } from '../../picture/mermaid/registry.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { readFlowchart } from './read-flowchart.ts';

@@ -1,4 +1,4 @@
-import type { LeftOut } from '../../design/model/checks/left-out.ts';
+import type { LeftOut } from '../../design/model/provenance/left-out.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { withLeftOut } from '../left-out.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { nextSketchStep } from '../../design/commands/layers/sketch-steps.ts';
 import { elementsToTsv } from '../../design/commands/table/write-rows.ts';
-import { withoutExampleAddresses } from '../../design/model/checks/example-values.ts';
+import { withoutExampleAddresses } from '../../design/model/provenance/example-values.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';

@@ -1,5 +1,5 @@
 import { strFromU8, strToU8, zipSync } from 'fflate';
-import type { LeftOut } from '../../design/model/checks/left-out.ts';
+import type { LeftOut } from '../../design/model/provenance/left-out.ts';
 import { unzipUpTo } from '../../design/persistence/unzip-up-to.ts';
 import { readWorkbook, type WorkbookReading } from './workbook.ts';
 

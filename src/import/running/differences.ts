@@ -1,7 +1,7 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { withLabel } from '../../report/blocks/inline.ts';
 import type { HostProgram } from './programs.ts';
-import { faultTexts } from '../../design/model/checks/faults.ts';
+import { faultTexts } from '../../design/model/provenance/faults.ts';
 
 const texts = localizedTexts({
   onHost: '{program} on {host}',

@@ -1,6 +1,6 @@
 import { localizedTexts, message, type MessageValue } from '../../design/model/message.ts';
 import { propertyOf, type PropertyOwner } from '../../design/model/properties/registry.ts';
-import type { Fault } from '../../design/model/checks/faults.ts';
+import type { Fault } from '../../design/model/provenance/faults.ts';
 import { joinWithSpaces } from '../../report/blocks/inline.ts';
 import { isNodeLocal } from '../configs/assemble/evidence.ts';
 import {

@@ -1,6 +1,6 @@
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { devicesIn } from '../../design/model/load-balancing/devices.ts';
-import { hasNoRealAddress } from '../../design/model/checks/example-values.ts';
+import { hasNoRealAddress } from '../../design/model/provenance/example-values.ts';
 import { joinWithAnd } from '../../design/model/wording/join-list.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { abbreviateNamesByStem } from '../../picture/drawn/names.ts';

@@ -1,6 +1,6 @@
 import type { Assessment, ExplainedDiagnostic } from './assessment.ts';
 import { cellsOfDiagnostic, type HostsCell } from './hosts-cell.ts';
-import { goalMissedRule } from '../../design/model/checks/waivers.ts';
+import { goalMissedRule } from '../../design/model/requirements/waivers.ts';
 import type { Repair } from '../../verdict/advice/advise.ts';
 import { isFinishedVerdict } from '../../verdict/statement/statement.ts';
 

@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { networkValuesOf, withExampleValues } from '../../design/model/checks/example-values.ts';
+import {
+  networkValuesOf,
+  withExampleValues,
+} from '../../design/model/provenance/example-values.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { designFromPastedHosts } from '../../testing/pasted-rows.ts';
 import { pictureBoundingBoxes } from '../../testing/picture-shapes.ts';

@@ -12,7 +12,7 @@ import { providerNames } from '../../design/model/wording/kind-names.ts';
 import { softwareNames } from '../../design/model/load-balancing/load-balancer-settings.ts';
 import { inLanguage, message, renderMessage, type Language } from '../../design/model/message.ts';
 import type { Component } from '../../design/model/topology.ts';
-import { isUnknown } from '../../design/model/checks/unknown-facts.ts';
+import { isUnknown } from '../../design/model/provenance/unknown-facts.ts';
 import { pictureName } from './names.ts';
 import type { PictureScope } from './scope.ts';
 import { balancerSoftwareWords, hasUndrawnProxies, layerNames, pictureTexts } from '../words.ts';

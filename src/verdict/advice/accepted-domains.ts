@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { acceptedElements } from '../../design/model/checks/waivers.ts';
+import { acceptedElements } from '../../design/model/requirements/waivers.ts';
 import type { FailureDomain } from '../../design/model/topology.ts';
 
 /** The failure domains whose loss has an acceptance, whether or not it is in force. */

@@ -4,7 +4,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
-import type { Demand } from '../../design/model/checks/survival-goal.ts';
+import type { Demand } from '../../design/model/requirements/survival-goal.ts';
 import { runToEnd } from '../../design/model/utils/run-to-end.ts';
 import { toleranceGapScore } from '../analysis/tolerance-gap-score.ts';
 import { advise, bestRepair } from './advise.ts';

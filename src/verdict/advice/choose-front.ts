@@ -2,7 +2,7 @@ import { DesignDraft } from '../../design/commands/draft.ts';
 import { type FrontKind, switchLoadBalancing } from '../../design/commands/layers/front.ts';
 import { frontEditLabels } from '../../design/commands/offers/families/front.ts';
 import { type Message, message } from '../../design/model/message.ts';
-import { isUnknown } from '../../design/model/checks/unknown-facts.ts';
+import { isUnknown } from '../../design/model/provenance/unknown-facts.ts';
 import type { Diagnostic } from '../diagnostics/diagnostic.ts';
 import { ruleById } from '../diagnostics/registry.ts';
 import { closeUnknownFact } from '../unknown/as-found.ts';

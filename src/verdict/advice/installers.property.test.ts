@@ -9,7 +9,7 @@ import { installers } from '../../design/model/control-plane/installer.ts';
 import { verbatim } from '../../design/model/message.ts';
 import { nodeProxyAsBalancer } from '../../design/model/load-balancing/node-proxy.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { listedUnknownFacts } from '../../design/model/checks/unknown-facts.ts';
+import { listedUnknownFacts } from '../../design/model/provenance/unknown-facts.ts';
 import {
   arbitraryInstaller,
   arbitraryLikelyDesign,

@@ -1,4 +1,4 @@
-import type { Survival, Demand } from '../../design/model/checks/survival-goal.ts';
+import type { Survival, Demand } from '../../design/model/requirements/survival-goal.ts';
 import {
   joinMessagesWith,
   localizedTexts,

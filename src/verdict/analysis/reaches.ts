@@ -1,6 +1,6 @@
 import type { Verdict } from './verdict.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import type { Demand } from '../../design/model/checks/survival-goal.ts';
+import type { Demand } from '../../design/model/requirements/survival-goal.ts';
 import { hostsLackingDecisiveLocation } from './decisive-locations.ts';
 import { toleranceGapScore } from './tolerance-gap-score.ts';
 

@@ -3,7 +3,7 @@ import { ScenarioEvaluator } from './evaluate.ts';
 import { failureModelOf } from './structure/failure-model.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { hostsLackingLocation } from '../../design/graph/unplaced.ts';
-import type { Demand } from '../../design/model/checks/survival-goal.ts';
+import type { Demand } from '../../design/model/requirements/survival-goal.ts';
 
 /** Maximum number of hosts, without workers, for which all combinations of failures are tried. */
 export const mostHostsToCombine = 40;

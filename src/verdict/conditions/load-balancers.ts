@@ -11,7 +11,7 @@ import {
 } from '../../design/model/load-balancing/load-balancer-settings.ts';
 import { groupBy } from '../../design/model/utils/group-by.ts';
 import type { Component, LoadBalancer } from '../../design/model/topology.ts';
-import { findUnknownFact } from '../../design/model/checks/unknown-facts.ts';
+import { findUnknownFact } from '../../design/model/provenance/unknown-facts.ts';
 import type { Condition } from './condition.ts';
 import { partId } from '../../design/model/ids.ts';
 import { conflictingListener } from '../../design/graph/listeners.ts';

@@ -11,7 +11,7 @@ import {
   listedUnknownFacts,
   isUnknown,
   findUnknownFact,
-} from '../../design/model/checks/unknown-facts.ts';
+} from '../../design/model/provenance/unknown-facts.ts';
 import { derivedSharedApiHost } from '../../design/site/derived-shared-api-host.ts';
 import { networkSettings, type Violation } from './condition.ts';
 

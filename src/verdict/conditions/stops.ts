@@ -9,8 +9,8 @@ import type {
   LoadBalancer,
   VipEndpoint,
 } from '../../design/model/topology.ts';
-import type { UnknownFact } from '../../design/model/checks/unknown-facts.ts';
-import { isWaived } from '../../design/model/checks/waivers.ts';
+import type { UnknownFact } from '../../design/model/provenance/unknown-facts.ts';
+import { isWaived } from '../../design/model/requirements/waivers.ts';
 import {
   endpointMatchesNothing,
   endpointIsOneMaster,

@@ -1,5 +1,5 @@
 import type { Command } from '../../design/commands/command.ts';
-import { disputedElements } from '../../design/model/checks/left-out.ts';
+import { disputedElements } from '../../design/model/provenance/left-out.ts';
 import { localized } from '../../design/model/message.ts';
 import type { Fix } from './diagnostic.ts';
 import type { Facts, RuleViolation, Rule, RuleFix } from './rule.ts';

@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { waiverOf } from '../../design/model/checks/waivers.ts';
+import { waiverOf } from '../../design/model/requirements/waivers.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 import type { ClusterState } from '../analysis/verdict.ts';
 import { severities, type Diagnostic } from './diagnostic.ts';

@@ -2,7 +2,7 @@ import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { withoutConfigFaults } from '../conditions/stops.ts';
 import { indexWithoutAssumptions } from '../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { survivalGoalOf, isSiteKind } from '../../design/model/checks/survival-goal.ts';
+import { survivalGoalOf, isSiteKind } from '../../design/model/requirements/survival-goal.ts';
 import type { Facts, Rule, RuleContext } from './rule.ts';
 
 export interface DiagnosticOptions {

@@ -1,5 +1,5 @@
 import type { Waiver } from '../../design/model/topology.ts';
-import { waiverOf } from '../../design/model/checks/waivers.ts';
+import { waiverOf } from '../../design/model/requirements/waivers.ts';
 import type { Diagnostic } from './diagnostic.ts';
 
 /**

@@ -12,7 +12,7 @@ import {
   goalChoiceTitle,
   etcdLatencyWarning,
 } from './describe.ts';
-import type { Survival } from '../../design/model/checks/survival-goal.ts';
+import type { Survival } from '../../design/model/requirements/survival-goal.ts';
 import { usualGoal, type Goal, type GoalZone } from './goal.ts';
 import { sum, type GoalLayout } from './layout.ts';
 import { explainImpossibleGoal } from './explain-impossible-goal.ts';

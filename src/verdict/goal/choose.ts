@@ -12,7 +12,7 @@ import { runDiagnostics } from '../diagnostics/run.ts';
 import type { SaidVerdict } from '../statement/statement.ts';
 import { buildGoalDesign } from './build.ts';
 import { withBuildableParts } from './buildable.ts';
-import type { Survival } from '../../design/model/checks/survival-goal.ts';
+import type { Survival } from '../../design/model/requirements/survival-goal.ts';
 import { hasRealHosts, type Goal } from './goal.ts';
 import { hostTotal, sum, type GoalLayout } from './layout.ts';
 import { toleranceOfLayout } from './survival.ts';

@@ -7,7 +7,7 @@ import { failureModelOf } from '../analysis/structure/failure-model.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { buildGoalDesign } from './build.ts';
 import { chooseDesigns } from './choose.ts';
-import type { Survival } from '../../design/model/checks/survival-goal.ts';
+import type { Survival } from '../../design/model/requirements/survival-goal.ts';
 import { usualGoal, zonesNamed, type Goal } from './goal.ts';
 import { hostTotal, hostCountsOfLayout, sum, type GoalFront, type GoalLayout } from './layout.ts';
 

@@ -6,7 +6,7 @@ import {
   type MessageValue,
   joinMessagesWith,
 } from '../../design/model/message.ts';
-import type { Survival, ZoneKind } from '../../design/model/checks/survival-goal.ts';
+import type { Survival, ZoneKind } from '../../design/model/requirements/survival-goal.ts';
 import type { Goal } from './goal.ts';
 import { sum } from './layout.ts';
 import {

@@ -1,5 +1,5 @@
 import { quorumSize } from '../../design/graph/quorum.ts';
-import type { Survival } from '../../design/model/checks/survival-goal.ts';
+import type { Survival } from '../../design/model/requirements/survival-goal.ts';
 import { hasBalancerHosts, sum, type GoalLayout } from './layout.ts';
 
 /**

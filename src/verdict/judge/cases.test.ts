@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { fatalLossRule } from '../../design/model/checks/waivers.ts';
+import { fatalLossRule } from '../../design/model/requirements/waivers.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { judge } from './judge.ts';
 

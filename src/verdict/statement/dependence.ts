@@ -13,7 +13,7 @@ import {
   factKey,
   isHostListCellFact,
   type UnknownFact,
-} from '../../design/model/checks/unknown-facts.ts';
+} from '../../design/model/provenance/unknown-facts.ts';
 
 /**
  * How a result improves if some unknown facts have their favourable answers. The design as drawn

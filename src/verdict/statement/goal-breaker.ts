@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import type { Demand } from '../../design/model/checks/survival-goal.ts';
+import type { Demand } from '../../design/model/requirements/survival-goal.ts';
 import { elementsAffectingApi, elementsOfKind } from '../analysis/elements.ts';
 import { ScenarioEvaluator } from '../analysis/evaluate.ts';
 import { failureModelOf } from '../analysis/structure/failure-model.ts';

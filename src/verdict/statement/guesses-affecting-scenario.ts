@@ -1,7 +1,7 @@
 import { DesignDraft } from '../../design/commands/draft.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { memoizeWeak } from '../../design/model/utils/memoize.ts';
-import type { UnknownFact } from '../../design/model/checks/unknown-facts.ts';
+import type { UnknownFact } from '../../design/model/provenance/unknown-facts.ts';
 import { areUnknownLocationsDecisive } from '../analysis/decisive-locations.ts';
 import type { Scenario } from '../analysis/verdict.ts';
 import { hostsPossiblyIn, unknownLocations } from '../unknown/location-question.ts';

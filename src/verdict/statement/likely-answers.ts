@@ -1,6 +1,6 @@
 import { missingLayer } from '../../design/graph/sketch.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import type { UnknownFact } from '../../design/model/checks/unknown-facts.ts';
+import type { UnknownFact } from '../../design/model/provenance/unknown-facts.ts';
 import { isGoodAnswerLikely } from '../unknown/questions.ts';
 import { unknownsThatMayHelp, withBestAnswers } from './dependence.ts';
 

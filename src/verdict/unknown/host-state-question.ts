@@ -1,9 +1,9 @@
 import type { DesignDraft } from '../../design/commands/draft.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { hasFault, type Fault } from '../../design/model/checks/faults.ts';
+import { hasFault, type Fault } from '../../design/model/provenance/faults.ts';
 import { joinWithAnd } from '../../design/model/wording/join-list.ts';
 import { message } from '../../design/model/message.ts';
-import type { UnknownFact } from '../../design/model/checks/unknown-facts.ts';
+import type { UnknownFact } from '../../design/model/provenance/unknown-facts.ts';
 import { answers, type Definition } from './definition.ts';
 
 /**

@@ -10,7 +10,7 @@ import { memoizeWeak } from '../../design/model/utils/memoize.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { endpointLocationIds } from '../../design/model/load-balancing/outside-balancer.ts';
 import type { FailureDomain } from '../../design/model/topology.ts';
-import type { UnknownFact } from '../../design/model/checks/unknown-facts.ts';
+import type { UnknownFact } from '../../design/model/provenance/unknown-facts.ts';
 import type { Definition, FurtherAnswer } from './definition.ts';
 
 const inLocation = localizedTexts({

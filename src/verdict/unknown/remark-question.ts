@@ -6,7 +6,7 @@ import { joinWithAnd } from '../../design/model/wording/join-list.ts';
 import { failureDomainKindNames } from '../../design/model/wording/kind-names.ts';
 import { localizedTexts, message, type MessageData } from '../../design/model/message.ts';
 import type { Host } from '../../design/model/topology.ts';
-import { noteColumn } from '../../design/model/checks/unknown-facts.ts';
+import { noteColumn } from '../../design/model/provenance/unknown-facts.ts';
 import type { Definition, FurtherAnswer } from './definition.ts';
 import {
   hostLocationOfKind,

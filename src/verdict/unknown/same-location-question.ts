@@ -10,7 +10,7 @@ import { failureDomainKindNames } from '../../design/model/wording/kind-names.ts
 import { fuzzyLocationKeys } from '../../design/model/wording/location-name.ts';
 import { memoizeWeak } from '../../design/model/utils/memoize.ts';
 import type { FailureDomain } from '../../design/model/topology.ts';
-import type { UnknownFact } from '../../design/model/checks/unknown-facts.ts';
+import type { UnknownFact } from '../../design/model/provenance/unknown-facts.ts';
 import { apiComponents, hostsOf } from '../../design/graph/domains.ts';
 import { endpointLocationIds } from '../../design/model/load-balancing/outside-balancer.ts';
 import type { CommonLoss, Definition } from './definition.ts';

@@ -1,7 +1,7 @@
 import type { DesignDraft } from '../../design/commands/draft.ts';
 import { apiComponents } from '../../design/graph/domains.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { listedUnknownFacts, shapeColumn } from '../../design/model/checks/unknown-facts.ts';
+import { listedUnknownFacts, shapeColumn } from '../../design/model/provenance/unknown-facts.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { joinWithAnd } from '../../design/model/wording/join-list.ts';
 import type { OpenCell } from './cell-locations.ts';

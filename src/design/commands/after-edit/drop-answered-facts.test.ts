@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { topology } from '../../../testing/topology-builder.ts';
 import type { Topology } from '../../model/topology.ts';
-import { listedUnknownFacts } from '../../model/checks/unknown-facts.ts';
+import { listedUnknownFacts } from '../../model/provenance/unknown-facts.ts';
 import { applyCommand } from '../apply.ts';
 import type { Command } from '../command.ts';
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { runCommands } from '../../../testing/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
-import { networkValuesOf, withExampleValues } from '../../model/checks/example-values.ts';
+import { networkValuesOf, withExampleValues } from '../../model/provenance/example-values.ts';
 import { renderMessage } from '../../model/message.ts';
 import { templateById } from '../../model/templates/registry.ts';
 import type { Topology } from '../../model/topology.ts';

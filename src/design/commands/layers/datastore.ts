@@ -1,5 +1,5 @@
 import { localizedTexts } from '../../model/message.ts';
-import { sqlDatastore } from '../../model/checks/unknown-facts.ts';
+import { sqlDatastore } from '../../model/provenance/unknown-facts.ts';
 import type { DesignDraft } from '../draft.ts';
 
 export const datastoreTexts = localizedTexts({

@@ -3,7 +3,7 @@ import type { TopologyIndex } from '../../graph/topology-index.ts';
 import { vipObstacleOf } from '../../graph/vip-obstacle.ts';
 import { vipHostsOf, subnetOf } from '../../graph/virtual-ips.ts';
 import { canonicalIp } from '../../model/network/ip.ts';
-import { isUnknown } from '../../model/checks/unknown-facts.ts';
+import { isUnknown } from '../../model/provenance/unknown-facts.ts';
 import { DesignDraft } from '../draft.ts';
 import { firstFreeAddress } from '../parts/proposed-addresses.ts';
 

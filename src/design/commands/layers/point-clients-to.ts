@@ -1,7 +1,7 @@
 import { endpointTargetOf } from '../../graph/endpoint-target.ts';
 import { hasAddress, isBalancingEndpoint } from '../../model/schema/endpoint-traits.ts';
 import type { Component, Endpoint } from '../../model/topology.ts';
-import { isUnknown } from '../../model/checks/unknown-facts.ts';
+import { isUnknown } from '../../model/provenance/unknown-facts.ts';
 import type { DesignDraft } from '../draft.ts';
 
 /** Makes `id` the endpoint that clients use, and removes all other DNS and direct endpoints. */

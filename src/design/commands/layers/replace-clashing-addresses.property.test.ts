@@ -4,7 +4,7 @@ import { countCases } from '../../../testing/count-cases.ts';
 import { withAddressesByName } from '../../../testing/planned.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
-import { isExample } from '../../model/checks/example-values.ts';
+import { isExample } from '../../model/provenance/example-values.ts';
 import { hasAddress } from '../../model/schema/endpoint-traits.ts';
 import { endpointKinds } from '../../model/topology.ts';
 import { DesignDraft } from '../draft.ts';

@@ -1,5 +1,5 @@
 import { type Cloud, hasAddressPerZone } from '../../model/network/environment.ts';
-import { exampleDomain } from '../../model/checks/example-values.ts';
+import { exampleDomain } from '../../model/provenance/example-values.ts';
 import { ipFamily } from '../../model/network/ip.ts';
 import { hairpinWorkaroundFor } from '../../model/load-balancing/outside-balancer.ts';
 import { hairpinWorkaroundProblem } from '../../model/load-balancing/hairpin.ts';

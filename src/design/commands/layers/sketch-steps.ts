@@ -3,7 +3,7 @@ import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
 import { installerOf } from '../../model/control-plane/installer.ts';
 import { localizedTexts, message, type Message, type Localized } from '../../model/message.ts';
 import type { EtcdCluster, Host } from '../../model/topology.ts';
-import { sqlDatastore } from '../../model/checks/unknown-facts.ts';
+import { sqlDatastore } from '../../model/provenance/unknown-facts.ts';
 import type { Command } from '../command.ts';
 import { DesignDraft } from '../draft.ts';
 import { datastoreTexts, replaceEtcdBySql } from './datastore.ts';

@@ -4,7 +4,7 @@ import { explainScenario } from '../../../verdict/analysis/scenario/explain-scen
 import { endpointTargetOf } from '../../graph/endpoint-target.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { isCloud } from '../../model/network/environment.ts';
-import { isExample, networkValuesOf } from '../../model/checks/example-values.ts';
+import { isExample, networkValuesOf } from '../../model/provenance/example-values.ts';
 import { ipFamily } from '../../model/network/ip.ts';
 import { parseTopology } from '../../model/parsing/parse-topology.ts';
 import { templates } from '../../model/templates/registry.ts';

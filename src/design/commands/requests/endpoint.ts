@@ -7,7 +7,7 @@ import { hairpinWorkaroundFor } from '../../model/load-balancing/outside-balance
 import { hasAddress, hasHolders, endpointKindHas } from '../../model/schema/endpoint-traits.ts';
 import { cloudProviders, endpointKinds } from '../../model/schema/endpoints.ts';
 import type { Endpoint, EndpointKind } from '../../model/topology.ts';
-import { isUnknown } from '../../model/checks/unknown-facts.ts';
+import { isUnknown } from '../../model/provenance/unknown-facts.ts';
 import { refuseCommand } from '../definition.ts';
 import { DesignDraft } from '../draft.ts';
 import { repointClientsIfNoFailover } from '../layers/point-clients-to.ts';

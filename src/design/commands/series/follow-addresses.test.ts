@@ -8,7 +8,7 @@ import {
   typeName,
 } from '../../../testing/sketch.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
-import { isExample } from '../../model/checks/example-values.ts';
+import { isExample } from '../../model/provenance/example-values.ts';
 import { renderMessage } from '../../model/message.ts';
 import { templateById, templates } from '../../model/templates/registry.ts';
 import type { FailureDomainKind, Topology } from '../../model/topology.ts';

@@ -1,7 +1,7 @@
 import { indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
 import { networkSiteOf, subnetOf, vipHostsOf, virtualIps } from '../../graph/virtual-ips.ts';
 import { mainComponentKind } from '../../layout/layers.ts';
-import { isExample, withoutExampleAddresses } from '../../model/checks/example-values.ts';
+import { isExample, withoutExampleAddresses } from '../../model/provenance/example-values.ts';
 import {
   canonicalIp,
   cidrContains,

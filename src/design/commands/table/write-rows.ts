@@ -1,5 +1,5 @@
 import { virtualIps, vipHostsOf } from '../../graph/virtual-ips.ts';
-import { isExample } from '../../model/checks/example-values.ts';
+import { isExample } from '../../model/provenance/example-values.ts';
 import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
 import { hasAddress, isOutsideBalancer } from '../../model/schema/endpoint-traits.ts';
 import type { Host, ComponentKind } from '../../model/topology.ts';

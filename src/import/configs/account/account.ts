@@ -1,5 +1,5 @@
 import { cidrContains, ipFamily } from '../../../design/model/network/ip.ts';
-import type { LeftOut } from '../../../design/model/checks/left-out.ts';
+import type { LeftOut } from '../../../design/model/provenance/left-out.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { memoizeWeak } from '../../../design/model/utils/memoize.ts';
 import { hasAddress } from '../../../design/model/schema/endpoint-traits.ts';

@@ -1,7 +1,7 @@
 import { canonicalIp } from '../../../design/model/network/ip.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
 import type { LoadBalancer } from '../../../design/model/topology.ts';
-import type { FactId } from '../../../design/model/checks/unknown-facts.ts';
+import type { FactId } from '../../../design/model/provenance/unknown-facts.ts';
 import { assumedHealthCheck, unforwardedPorts } from '../distributions/named-installer.ts';
 import { isLoopback } from '../text/address-port.ts';
 import { isNodeLocal, type Evidence } from './evidence.ts';

@@ -7,7 +7,7 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { groupBy } from '../../../design/model/utils/group-by.ts';
 import { installerOf } from '../../../design/model/control-plane/installer.ts';
 import { canonicalIp } from '../../../design/model/network/ip.ts';
-import type { LeftOut } from '../../../design/model/checks/left-out.ts';
+import type { LeftOut } from '../../../design/model/provenance/left-out.ts';
 import { limits, type Host, type Topology } from '../../../design/model/topology.ts';
 import { withLeftOut } from '../../left-out.ts';
 import { isLoopback, shortName } from '../text/address-port.ts';

@@ -1,4 +1,4 @@
-import { faultTexts } from '../../../design/model/checks/faults.ts';
+import { faultTexts } from '../../../design/model/provenance/faults.ts';
 import { canonicalIp } from '../../../design/model/network/ip.ts';
 import { localizedTexts, message, type Localized } from '../../../design/model/message.ts';
 import type { Claim, Disagreement } from '../../disagreement.ts';

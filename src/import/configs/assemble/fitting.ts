@@ -1,4 +1,4 @@
-import type { LeftOut } from '../../../design/model/checks/left-out.ts';
+import type { LeftOut } from '../../../design/model/provenance/left-out.ts';
 import { message, type Localized, type Message } from '../../../design/model/message.ts';
 import {
   limits,

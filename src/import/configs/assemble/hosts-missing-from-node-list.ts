@@ -1,4 +1,4 @@
-import type { Fault } from '../../../design/model/checks/faults.ts';
+import type { Fault } from '../../../design/model/provenance/faults.ts';
 import type { HostReference, FileLine } from '../facts.ts';
 import type { Evidence } from './evidence.ts';
 import { formatFileLine, type KnownHost } from './known-hosts.ts';

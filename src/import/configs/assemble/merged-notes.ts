@@ -1,6 +1,6 @@
 /** The notes of an import. Many hosts have a copy of the same file, so equal notes are merged. */
-import { faultTexts, type Fault } from '../../../design/model/checks/faults.ts';
-import type { LeftOut } from '../../../design/model/checks/left-out.ts';
+import { faultTexts, type Fault } from '../../../design/model/provenance/faults.ts';
+import type { LeftOut } from '../../../design/model/provenance/left-out.ts';
 import { message, verbatim, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { ConfigNote, FileLine } from '../facts.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { isUnknown } from '../../../design/model/checks/unknown-facts.ts';
+import { isUnknown } from '../../../design/model/provenance/unknown-facts.ts';
 import { importedDesign } from '../../../testing/host-files.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 

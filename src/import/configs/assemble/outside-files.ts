@@ -1,4 +1,4 @@
-import { ownBindReason } from '../../../design/model/checks/faults.ts';
+import { ownBindReason } from '../../../design/model/provenance/faults.ts';
 import { installerOf, isPlainKubeadm } from '../../../design/model/control-plane/installer.ts';
 import {
   hasProxy,
@@ -6,7 +6,7 @@ import {
 } from '../../../design/model/load-balancing/load-balancer-settings.ts';
 import type { Localized } from '../../../design/model/message.ts';
 import type { FailureDomain, Topology } from '../../../design/model/topology.ts';
-import type { UnknownFact } from '../../../design/model/checks/unknown-facts.ts';
+import type { UnknownFact } from '../../../design/model/provenance/unknown-facts.ts';
 import { requiredFileLimit } from '../../../verdict/diagnostics/support/connections.ts';
 import type { Evidence } from './evidence.ts';
 

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../design/model/utils/group-by.ts';
-import type { LeftOutKind } from '../../../design/model/checks/left-out.ts';
+import type { LeftOutKind } from '../../../design/model/provenance/left-out.ts';
 import type { ConfigNote, Fact, FileLine, HostFact, HostReference } from '../facts.ts';
 import { leftOutNote } from '../text/notes.ts';
 import type { ConfigRole } from '../text/role-of-name.ts';

@@ -1,4 +1,4 @@
-import type { Fault } from '../../../design/model/checks/faults.ts';
+import type { Fault } from '../../../design/model/provenance/faults.ts';
 
 /** Removes unknown values and an empty list of faults, which a design does not store. */
 export function statedSettings<Settings extends { readonly faults?: readonly Fault[] | undefined }>(

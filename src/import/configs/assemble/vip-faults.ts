@@ -1,4 +1,4 @@
-import type { Fault } from '../../../design/model/checks/faults.ts';
+import type { Fault } from '../../../design/model/provenance/faults.ts';
 import { canonicalIp } from '../../../design/model/network/ip.ts';
 import type { ProxyFact, VirtualAddressFact } from '../facts.ts';
 import type { Evidence } from './evidence.ts';

@@ -1,4 +1,4 @@
-import type { Fault } from '../../../design/model/checks/faults.ts';
+import type { Fault } from '../../../design/model/provenance/faults.ts';
 import { localModeOffByDefault } from '../../../design/model/releases/kubernetes.ts';
 import type { LoadBalancer } from '../../../design/model/topology.ts';
 import type { Fact, ProxyFact, VirtualAddressFact } from '../facts.ts';

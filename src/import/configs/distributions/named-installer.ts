@@ -1,4 +1,4 @@
-import type { Fault } from '../../../design/model/checks/faults.ts';
+import type { Fault } from '../../../design/model/provenance/faults.ts';
 import {
   installers,
   installerOf,

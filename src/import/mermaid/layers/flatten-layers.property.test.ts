@@ -23,7 +23,7 @@ import {
   topologySchema,
 } from '../../../design/model/topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
-import { isUnknown } from '../../../design/model/checks/unknown-facts.ts';
+import { isUnknown } from '../../../design/model/provenance/unknown-facts.ts';
 import { downgradeForOldMermaid } from '../../../picture/files/page-text.ts';
 import { drawView } from '../../../picture/mermaid/registry.ts';
 import { endpointKindWords } from '../../../picture/words.ts';

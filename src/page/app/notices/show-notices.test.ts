@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { fatalLossRule } from '../../../design/model/checks/waivers.ts';
+import { fatalLossRule } from '../../../design/model/requirements/waivers.ts';
 import { message } from '../../../design/model/message.ts';
 import { inEnglish } from '../../../testing/tell-scenario.ts';
 import { topology } from '../../../testing/topology-builder.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { isUnfinished } from '../../../design/graph/sketch.ts';
-import { fatalLossRule, goalMissedRule } from '../../../design/model/checks/waivers.ts';
+import { fatalLossRule, goalMissedRule } from '../../../design/model/requirements/waivers.ts';
 import { profiles } from '../../../design/model/schema/checks.ts';
 import { countCases } from '../../../testing/count-cases.ts';
 import { inEnglish } from '../../../testing/tell-scenario.ts';

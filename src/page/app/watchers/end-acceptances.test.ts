@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fatalLossRule } from '../../../design/model/checks/waivers.ts';
+import { fatalLossRule } from '../../../design/model/requirements/waivers.ts';
 import { runToEnd } from '../../../design/model/utils/run-to-end.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { assessDesign } from '../../platform/jobs/assess.ts';

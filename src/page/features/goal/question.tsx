@@ -1,7 +1,7 @@
 import type { ReactElement, ReactNode } from 'react';
 import type { Goal } from '../../../verdict/goal/goal.ts';
 import { domainKindNoun } from '../../../verdict/analysis/words.ts';
-import type { ZoneKind } from '../../../design/model/checks/survival-goal.ts';
+import type { ZoneKind } from '../../../design/model/requirements/survival-goal.ts';
 import { useText } from '../../platform/react/workspace.tsx';
 import styles from './goal.module.css';
 

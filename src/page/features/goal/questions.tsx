@@ -1,6 +1,6 @@
 import { Minus, Plus } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { Survival, ZoneKind } from '../../../design/model/checks/survival-goal.ts';
+import type { Survival, ZoneKind } from '../../../design/model/requirements/survival-goal.ts';
 import { mostGoalHosts, withZoneKind, type Goal } from '../../../verdict/goal/goal.ts';
 import { cluster } from '../../../design/model/properties/settings.ts';
 import { environments, zoneKinds } from '../../../design/model/topology.ts';

@@ -13,7 +13,7 @@ import { familiesWithFixes } from '../../../verdict/advice/diagnostic-fixes.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { paletteItems } from '../../store/place-item.ts';
 import { planPaletteDrop } from '../../store/plan-palette-drop.ts';
-import { isExample } from '../../../design/model/checks/example-values.ts';
+import { isExample } from '../../../design/model/provenance/example-values.ts';
 
 /**
  * Designs without example addresses. One VIP has the address of a host, so that a fix changes it.

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { type ListChoices, rowsWithRole } from '../../../design/commands/table/list-row.ts';
 import { shouldReplaceHosts } from '../../../design/commands/table/replace-hosts.ts';
-import { describeSkippedInput } from '../../../design/model/checks/left-out.ts';
+import { describeSkippedInput } from '../../../design/model/provenance/left-out.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { mixedClusters } from '../../../import/configs/tools/list-clusters.ts';
 import { readListTable } from '../../../import/configs/tools/table-of-config.ts';

@@ -8,7 +8,7 @@ import { possibleOffers } from '../../../design/commands/offers/offer.ts';
 import { planCopy } from '../../../design/commands/parts/plan-paste.ts';
 import { planTypedName } from '../../../design/commands/series/follow.ts';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { hasOwnName, namedElementsOf } from '../../../design/model/checks/suggested-names.ts';
+import { hasOwnName, namedElementsOf } from '../../../design/model/provenance/suggested-names.ts';
 import { parseTopology } from '../../../design/model/parsing/parse-topology.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { runToEnd } from '../../../design/model/utils/run-to-end.ts';

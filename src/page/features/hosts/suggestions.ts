@@ -6,13 +6,13 @@ import {
 } from '../../../design/commands/document/confirm-value.ts';
 import { suggestedAddressRows } from '../../../design/commands/series/typed-network.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { followedInterfaceEntry } from '../../../design/model/checks/example-values.ts';
+import { followedInterfaceEntry } from '../../../design/model/provenance/example-values.ts';
 import {
   followedNameEntry,
   hasSuggestedName,
   namedElementsOf,
   newHostNameEntry,
-} from '../../../design/model/checks/suggested-names.ts';
+} from '../../../design/model/provenance/suggested-names.ts';
 import { message } from '../../../design/model/message.ts';
 import { memoizeWeak } from '../../../design/model/utils/memoize.ts';
 import type { OpenValue } from '../../../design/site/open-values.ts';

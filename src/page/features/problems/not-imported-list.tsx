@@ -3,7 +3,7 @@ import {
   skippedInputLines,
   incompleteImportHeadline,
   type LeftOutLine,
-} from '../../../design/model/checks/left-out.ts';
+} from '../../../design/model/provenance/left-out.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';

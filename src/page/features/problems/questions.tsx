@@ -1,5 +1,5 @@
 import { useId, useState, type ReactNode } from 'react';
-import { factKey } from '../../../design/model/checks/unknown-facts.ts';
+import { factKey } from '../../../design/model/provenance/unknown-facts.ts';
 import { focusHostsCell } from '../../platform/react/hosts-cell.ts';
 import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';

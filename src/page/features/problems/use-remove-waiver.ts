@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import { removeWaiverCommand } from '../../../verdict/diagnostics/waive.ts';
-import { waiverOf } from '../../../design/model/checks/waivers.ts';
+import { waiverOf } from '../../../design/model/requirements/waivers.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';

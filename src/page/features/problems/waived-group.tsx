@@ -1,7 +1,7 @@
 import { ShieldOff, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { removeWaiverCommand } from '../../../verdict/diagnostics/waive.ts';
-import { waiverOf } from '../../../design/model/checks/waivers.ts';
+import { waiverOf } from '../../../design/model/requirements/waivers.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useDocument, useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';

@@ -13,7 +13,7 @@ import {
   type Language,
   type Message,
 } from '../../../design/model/message.ts';
-import { isUnknown } from '../../../design/model/checks/unknown-facts.ts';
+import { isUnknown } from '../../../design/model/provenance/unknown-facts.ts';
 import { pictureName } from '../../drawn/names.ts';
 import { knownInstallerName } from '../../words.ts';
 

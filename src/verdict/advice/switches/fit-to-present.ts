@@ -9,7 +9,7 @@ import {
   isExample,
   networkValuesOf,
   withExampleValues,
-} from '../../../design/model/checks/example-values.ts';
+} from '../../../design/model/provenance/example-values.ts';
 import {
   followedNameEntry,
   hasOwnName,
@@ -17,7 +17,7 @@ import {
   isListedExample,
   namedElementsOf,
   newHostNameEntry,
-} from '../../../design/model/checks/suggested-names.ts';
+} from '../../../design/model/provenance/suggested-names.ts';
 import { idsIn } from '../../../design/model/ids.ts';
 import { devicesIn } from '../../../design/model/load-balancing/devices.ts';
 import { cidrContains, ipFamily } from '../../../design/model/network/ip.ts';

@@ -12,7 +12,7 @@ import {
 import { partId } from '../../../design/model/ids.ts';
 import { hasProxy } from '../../../design/model/load-balancing/load-balancer-settings.ts';
 import { isDisabledByFault, configFaultsOf, type Stop } from '../../conditions/stops.ts';
-import { hasFault } from '../../../design/model/checks/faults.ts';
+import { hasFault } from '../../../design/model/provenance/faults.ts';
 import { nodeProxyAsBalancer } from '../../../design/model/load-balancing/node-proxy.ts';
 import { memoizeWeak } from '../../../design/model/utils/memoize.ts';
 import type {

@@ -3,7 +3,7 @@ import { indexTopology, type TopologyIndex } from '../../../../design/graph/topo
 import type { Layout } from '../../../../design/layout/layout.ts';
 import type { Rect } from '../../../../design/layout/rect.ts';
 import { componentSchema, hostSchema } from '../../../../design/model/topology.ts';
-import { isUnknown } from '../../../../design/model/checks/unknown-facts.ts';
+import { isUnknown } from '../../../../design/model/provenance/unknown-facts.ts';
 
 /** A layer without hosts, drawn as one placeholder for each host that it usually has. */
 export interface EmptyRow {

@@ -2,7 +2,7 @@ import { indexTopology, type TopologyIndex } from '../../../../design/graph/topo
 import type { Layout } from '../../../../design/layout/layout.ts';
 import { boundsOf, type Rect } from '../../../../design/layout/rect.ts';
 import type { Component, Host } from '../../../../design/model/topology.ts';
-import { isUnknown } from '../../../../design/model/checks/unknown-facts.ts';
+import { isUnknown } from '../../../../design/model/provenance/unknown-facts.ts';
 
 /**
  * A placeholder for hosts or zones that may exist, but that neither an imported file nor the user

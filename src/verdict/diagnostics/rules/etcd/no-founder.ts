@@ -1,4 +1,4 @@
-import { isUnknown } from '../../../../design/model/checks/unknown-facts.ts';
+import { isUnknown } from '../../../../design/model/provenance/unknown-facts.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
 export const rule = ruleOnEtcd({

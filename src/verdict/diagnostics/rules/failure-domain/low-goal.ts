@@ -1,4 +1,4 @@
-import { survivalGoalOf } from '../../../../design/model/checks/survival-goal.ts';
+import { survivalGoalOf } from '../../../../design/model/requirements/survival-goal.ts';
 import { sayVerdict } from '../../../statement/say-verdict.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';

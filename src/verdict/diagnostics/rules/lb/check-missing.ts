@@ -1,4 +1,4 @@
-import { isUnknown } from '../../../../design/model/checks/unknown-facts.ts';
+import { isUnknown } from '../../../../design/model/provenance/unknown-facts.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnVip } from '../../support/rule-on.ts';
 import { checkLoadBalancer } from '../../support/vrrp.ts';

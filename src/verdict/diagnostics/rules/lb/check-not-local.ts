@@ -1,7 +1,7 @@
 import { references } from '../../support/references.ts';
 import { ruleOnVip } from '../../support/rule-on.ts';
 import { checkLoadBalancer } from '../../support/vrrp.ts';
-import { findUnknownFact } from '../../../../design/model/checks/unknown-facts.ts';
+import { findUnknownFact } from '../../../../design/model/provenance/unknown-facts.ts';
 
 export const rule = ruleOnVip({
   id: 'lb/check-not-local',

@@ -1,4 +1,4 @@
-import { hasFault } from '../../../../design/model/checks/faults.ts';
+import { hasFault } from '../../../../design/model/provenance/faults.ts';
 import {
   secondsToMarkDown,
   loadBalancerSettings,

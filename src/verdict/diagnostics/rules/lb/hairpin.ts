@@ -1,12 +1,12 @@
 import { impliedProxyOf } from '../../../../design/graph/installer-proxy.ts';
 import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
-import { exampleDomain } from '../../../../design/model/checks/example-values.ts';
+import { exampleDomain } from '../../../../design/model/provenance/example-values.ts';
 import {
   mastersBypassBalancer,
   hairpinWorkaroundProblem,
 } from '../../../../design/model/load-balancing/hairpin.ts';
 import type { CloudLoadBalancer } from '../../../../design/model/topology.ts';
-import { findUnknownFact } from '../../../../design/model/checks/unknown-facts.ts';
+import { findUnknownFact } from '../../../../design/model/provenance/unknown-facts.ts';
 import { ruleOnCloudBalancer } from '../../support/rule-on.ts';
 
 /**

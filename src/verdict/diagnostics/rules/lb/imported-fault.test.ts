@@ -1,6 +1,6 @@
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
-import type { FaultKind } from '../../../../design/model/checks/faults.ts';
+import type { FaultKind } from '../../../../design/model/provenance/faults.ts';
 import {
   hostFaults,
   loadBalancerFaults,

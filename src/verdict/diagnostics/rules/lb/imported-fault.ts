@@ -1,5 +1,5 @@
 import { importedFaults } from '../../../conditions/imported-faults.ts';
-import { faultTexts } from '../../../../design/model/checks/faults.ts';
+import { faultTexts } from '../../../../design/model/provenance/faults.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnFaults } from '../../support/rule-on.ts';
 import { endpointTargetOf } from '../../../../design/graph/endpoint-target.ts';

@@ -1,5 +1,5 @@
 import { isPlainKubeadm } from '../../../../design/model/control-plane/installer.ts';
-import { findUnknownFact } from '../../../../design/model/checks/unknown-facts.ts';
+import { findUnknownFact } from '../../../../design/model/provenance/unknown-facts.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnNodeProxy } from '../../support/rule-on.ts';
 
