@@ -42,9 +42,9 @@ it('lets only `isRunningCluster` say whether a cluster runs', () => {
   );
   expect(filesWith(ofChecks)).toEqual([
     'drop-answered-facts.ts', // stores `running` in an older file
-    'unknown-facts.ts',
+    'running-cluster.ts',
   ]);
-  expect(filesWith(/\bisImportResult\(/)).toEqual(['unknown-facts.ts']);
+  expect(filesWith(/\bisImportResult\(/)).toEqual(['running-cluster.ts']);
 });
 
 it('offers no fix or answer that sets `checks.running`, because that can turn red into green', () => {

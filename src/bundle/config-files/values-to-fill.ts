@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { isInstallerAssumed } from '../../design/model/provenance/unknown-facts.ts';
+import { isInstallerAssumed } from '../../design/model/provenance/running-cluster.ts';
 import {
   gapsOfConfigFiles,
   unfilledValuesOf,

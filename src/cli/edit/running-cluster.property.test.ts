@@ -2,11 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import {
-  isRunningCluster,
-  listedUnknownFacts,
-  isUnknown,
-} from '../../design/model/provenance/unknown-facts.ts';
+import { isRunningCluster } from '../../design/model/provenance/running-cluster.ts';
+import { listedUnknownFacts, isUnknown } from '../../design/model/provenance/unknown-facts.ts';
 import { parseTopology } from '../../design/model/parsing/parse-topology.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { haproxyFile } from '../../testing/imported.ts';

@@ -28,7 +28,7 @@ import { checkPaceOf, failureDetectionTime } from './backend-notice.ts';
 import { arpDelay, kubeVipTakeoverTime } from './lease.ts';
 import { roundForSentence, nameMessage } from './names.ts';
 import type { Situation, HolderChange } from './situation.ts';
-import { isRunningCluster } from '../../../../design/model/provenance/unknown-facts.ts';
+import { isRunningCluster } from '../../../../design/model/provenance/running-cluster.ts';
 
 const texts = localizedTexts({
   silent:

@@ -1,6 +1,6 @@
 import { installedEtcdAccess } from '../../../../design/graph/embedded-etcd.ts';
 import { votersOf } from '../../../../design/graph/topology-index.ts';
-import { isRunningCluster } from '../../../../design/model/provenance/unknown-facts.ts';
+import { isRunningCluster } from '../../../../design/model/provenance/running-cluster.ts';
 import { installerOf } from '../../../../design/model/control-plane/installer.ts';
 import { etcdTimersOf, kubeVipLeaseOf } from '../../../../design/model/default-timers.ts';
 import { localizedTexts, message, type Localized } from '../../../../design/model/message.ts';

@@ -1,4 +1,4 @@
-import { runsPlannedVersion } from '../../../../design/model/provenance/unknown-facts.ts';
+import { runsPlannedVersion } from '../../../../design/model/provenance/running-cluster.ts';
 import { installers, isDistribution } from '../../../../design/model/control-plane/installer.ts';
 import {
   installerVersionGap,

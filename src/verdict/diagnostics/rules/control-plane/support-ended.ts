@@ -1,4 +1,4 @@
-import { runsPlannedVersion } from '../../../../design/model/provenance/unknown-facts.ts';
+import { runsPlannedVersion } from '../../../../design/model/provenance/running-cluster.ts';
 import { firstMinorWithV1beta4, supportEnd } from '../../../../design/model/releases/kubernetes.ts';
 import { usualKubernetesVersion } from '../../../../design/model/releases/installers.ts';
 import { isOlder, parseRelease } from '../../../../design/model/releases/release.ts';
