@@ -257,7 +257,7 @@ it('keeps addresses, and invents none', () => {
     room: 1,
     hosts: [{ name: `${name}-1`, addresses: [`10.4.${at}.7`] }],
   }));
-  const [recommended] = chooseDesigns({ ...usualGoal, zones: towns });
+  const [recommended] = chooseDesigns({ ...usualGoal, zones: towns, sharedNetwork: true });
   const { hosts: used, network, endpoints, checks } = recommended!.design;
   expect(used.map(({ addresses }) => addresses)).toEqual([
     ['10.4.0.7'],
@@ -268,10 +268,11 @@ it('keeps addresses, and invents none', () => {
   expect(endpoints[0]).toMatchObject({ kind: 'kube-vip', address: '' });
   expect(checks.unknown).toEqual([{ fact: 'vip-address', element: 'vip-1' }]);
   const [separate] = chooseDesigns({ ...usualGoal, zones: towns, sharedNetwork: false });
-  expect(separate!.design.network.hostSubnets).toMatchObject([
-    { cidr: '10.4.0.0/24' },
-    { cidr: '10.4.1.0/24' },
-    { cidr: '10.4.2.0/24' },
+  expect(separate!.design.network.hostSubnets).toEqual([]);
+  expect(separate!.design.failureDomains.map(({ segment }) => segment)).toEqual([
+    'net-1',
+    'net-2',
+    'net-3',
   ]);
 });
 
