@@ -1,4 +1,5 @@
 import { indexTopology } from '../../design/graph/topology-index.ts';
+import type { LeftOut } from '../../design/model/provenance/left-out.ts';
 import { fallbackHealthCheck } from '../../design/model/control-plane/installer.ts';
 import type { Message } from '../../design/model/message.ts';
 import { withDesignNotes } from '../../design/model/notes.ts';
@@ -100,6 +101,12 @@ class Builder extends ElementRows {
     const endpoint = this.#recognised.apiName?.name;
     const { installer } = this.#recognised.drawing.original.flowchart;
     const cloud = commonProviderOf(this.rows.endpoints);
+    // A VIP with lines to the masters can also be the address of an appliance that is not drawn.
+    const guessedKubeVips = this.#recognised.vips.flatMap(({ kind, assumed, part }): LeftOut[] =>
+      kind === 'kube-vip' && assumed && part
+        ? [{ kind: 'guessed-kube-vip', place: this.#recognised.names.of(part) }]
+        : [],
+    );
     const topology = topologySchema.parse({
       apiVersion: 'quorate/v1',
       kind: 'Topology',
@@ -110,6 +117,7 @@ class Builder extends ElementRows {
         ...(cloud && { environment: cloud }),
       },
       ...this.rows,
+      checks: guessedKubeVips.length > 0 ? { leftOut: guessedKubeVips } : {},
     });
     const index = indexTopology(topology);
     const notes = this.#recognised.notes

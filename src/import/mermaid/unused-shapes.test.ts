@@ -84,6 +84,13 @@ describe('a shape that the import did not use', () => {
   });
 });
 
+it('is not green while kube-vip is only guessed for a VIP', async () => {
+  const flowchart = await flowchartOf(cluster.replace('kube-vip', 'VIP'));
+  const { topology } = readFlowchart(flowchart, 'test').design;
+  expect(verdictOf(topology)).toMatchObject({ colour: 'amber', facts: [{ fact: 'left-out' }] });
+  expect(verdictOf((await importWith('')).topology).colour).toBe('green');
+});
+
 describe('hypervisors with lines', () => {
   it('get their VMs, and are not reported as unused', async () => {
     const { topology, shapes, notes } = await importWith(

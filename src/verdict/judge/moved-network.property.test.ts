@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { networksInUse, planNetworkMove } from '../../design/commands/elements/move-network.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { cidrContains } from '../../design/model/network/ip.ts';
+import { withExampleValues } from '../../design/model/provenance/example-values.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
 import { runCommands } from '../../testing/run-commands.ts';
@@ -14,9 +15,10 @@ const outlineOf = (index: TopologyIndex) => {
   return { colour, state, fatal, rules: problemsOf(index).map(({ rule }) => rule) };
 };
 
+// A template's examples count as entered, because moving an example network ends its premise.
 const designs = fc.oneof(
   arbitraryDesign,
-  fc.constantFrom(...templates).map((each) => each.build()),
+  fc.constantFrom(...templates).map((each) => withExampleValues(each.build(), [])),
 );
 
 it('keeps the verdict and the problems when a network moves, and leaves no host behind', () => {
