@@ -14,10 +14,13 @@ test('Settings says that a cluster runs, and its switch makes it a planned one',
   const running = topology('shop')
     .cluster({ installer: 'k0s' })
     .stacked(3)
-    .with(({ checks }) => (checks.running = true));
+    .with(({ checks }) =>
+      Object.assign(checks, { running: true, unknown: [{ fact: 'pod-network' }] }),
+    );
   await designer.openFiles(fileOf(running));
   await designer.canvas.decisions.filter({ hasText: /^1\./ }).click();
   await expect(page.getByText('This design counts as a running cluster.')).toBeVisible();
+  await expect(page.getByText('Assumed, not imported')).toHaveCount(1);
   await page.getByRole('switch', { name: 'This cluster is not installed yet' }).click();
   await expect(page.getByText('This design counts as a planned cluster.')).toBeVisible();
   expect((await designer.topology()).checks.running).toBe(false);

@@ -1,4 +1,8 @@
 import { useState, type ReactElement } from 'react';
+import {
+  listedUnknownFacts,
+  propertiesStoringFact,
+} from '../../../../design/model/provenance/unknown-facts.ts';
 import { sameValue } from '../../../../design/model/utils/same-value.ts';
 import {
   propertyOf,
@@ -93,7 +97,14 @@ function useSettingsSubjects(): Subjects {
 }
 
 function SettingInput({ id, subjects }: { id: SettingKey; subjects: Subjects }): ReactElement {
+  const t = useTexts(texts);
   const [part, name] = splitSettingKey(id);
+  const isAssumed = useDocument(({ topology }) =>
+    listedUnknownFacts(topology).some((fact) => {
+      const place = propertiesStoringFact(fact);
+      return place?.list === part && place.properties.includes(name);
+    }),
+  );
   return id === 'checks.profile' ? (
     <div data-property={id}>
       <SurvivalGoalSelect />
@@ -101,6 +112,7 @@ function SettingInput({ id, subjects }: { id: SettingKey; subjects: Subjects }):
   ) : (
     <div>
       <PropertyField subject={subjects[part]} name={name} />
+      {isAssumed && <p className={styles['assumed']}>{t('assumed')}</p>}
     </div>
   );
 }
