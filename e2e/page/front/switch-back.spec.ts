@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { topology } from '../../../src/testing/topology-builder.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import type { DesignerPage } from '../../support/pages/designer-page.ts';
+import { storedHistory } from '../../support/stored-history.ts';
 
 const design = topology()
   .cluster({ kubernetesVersion: '1.37.1' })
@@ -37,6 +38,8 @@ test('each chooser returns to an option after an edit and a reload', async ({ de
   await option(page, 'Appliance').click();
   await designer.rename('later');
   await designer.saved();
+  // The steps of quick edits are stored a second after the design.
+  await expect.poll(() => page.evaluate(storedHistory)).toMatchObject({ name: 'later' });
   await designer.reload();
   await expect(designer.undoButton()).toBeEnabled();
 

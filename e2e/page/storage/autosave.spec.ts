@@ -1,5 +1,6 @@
 import { storageErrorMessage } from '../../../src/page/platform/storage-fault.ts';
 import { expect, test } from '../../support/fixtures.ts';
+import { storedHistory } from '../../support/stored-history.ts';
 import { label, partOfLabel, wholeLabel } from '../../support/labels.ts';
 import { bytesOf, DesignerPage } from '../../support/pages/designer-page.ts';
 import { LibraryDriver } from '../../support/pages/library.ts';
@@ -21,31 +22,13 @@ test('an edit survives an immediate reload', async ({ unopened: designer }) => {
   await expect(canvas.shape('host', 'kept-host')).toBeVisible();
 });
 
-/** Runs in the page: how many steps can be redone after a reload. */
-async function storedRedoSteps(): Promise<number> {
-  const answer = <Value>(request: IDBRequest<Value>): Promise<Value> =>
-    new Promise((resolve, reject) => {
-      request.onsuccess = () => resolve(request.result);
-      request.onerror = () => reject(request.error ?? new Error('no answer'));
-    });
-  // Opening a missing database would create it, without what the page needs in it.
-  const databases = await indexedDB.databases();
-  if (!databases.some(({ name }) => name === 'quorate-history')) return 0;
-  const database = await answer(indexedDB.open('quorate-history'));
-  const [row] = await answer<{ future: unknown[] }[]>(
-    database.transaction('steps').objectStore('steps').getAll(),
-  );
-  database.close();
-  return row?.future.length ?? 0;
-}
-
 test('undo and redo work after a reload', async ({ unopened: designer }) => {
   const { canvas } = designer;
   await designer.startFrom('single-master');
   await canvas.rename(canvas.shapes('host').first(), 'first-name');
   await canvas.rename(canvas.shape('host', 'first-name'), 'second-name');
   await designer.undoButton().click();
-  await expect.poll(() => designer.page.evaluate(storedRedoSteps)).toBe(1);
+  await expect.poll(() => designer.page.evaluate(storedHistory)).toMatchObject({ redoSteps: 1 });
   await designer.reload();
   await expect(canvas.shape('host', 'first-name')).toBeVisible();
   await designer.redoButton(/second-name/).click();

@@ -1,0 +1,17 @@
+/** Runs in the page: the stored undo history, with the name of the design at which it ends. */
+export async function storedHistory(): Promise<{ name: string; redoSteps: number } | undefined> {
+  const answer = <Value>(request: IDBRequest<Value>): Promise<Value> =>
+    new Promise((resolve, reject) => {
+      request.onsuccess = () => resolve(request.result);
+      request.onerror = () => reject(request.error ?? new Error('no answer'));
+    });
+  // Opening a missing database would create it, without what the page needs in it.
+  const databases = await indexedDB.databases();
+  if (!databases.some(({ name }) => name === 'quorate-history')) return undefined;
+  const database = await answer(indexedDB.open('quorate-history'));
+  const [row] = await answer<{ future: unknown[]; topology: { metadata: { name: string } } }[]>(
+    database.transaction('steps').objectStore('steps').getAll(),
+  );
+  database.close();
+  return row && { name: row.topology.metadata.name, redoSteps: row.future.length };
+}
