@@ -1,4 +1,4 @@
-/** `quorate-checksums.txt`, with which an export tells the files of an earlier one from edited files. */
+/** `quorate-checksums.txt`, which the next export uses to find edited files. */
 import { hashOfText } from '../design/persistence/topology-hash.ts';
 import type { BundleFile } from './exporter.ts';
 
