@@ -149,9 +149,13 @@ async function takeVips(stage: WholeStage, wanted: SiteHost): Promise<Map<string
   return holders;
 }
 
-async function replaceMaster(stage: WholeStage, lost: SiteHost): Promise<void> {
+async function replaceMaster(
+  stage: WholeStage,
+  lost: SiteHost,
+  through = lastMaster(stage),
+): Promise<void> {
   await bootBareHost(stage.hosts, stage.design, lost);
-  const values = { lost: lost.name, through: lastMaster(stage).name };
+  const values = { lost: lost.name, through: through.name };
   await typeChapter(stage, 'Replace a master', values);
 }
 
@@ -194,8 +198,16 @@ async function stopApi(stage: WholeStage): Promise<void> {
 }
 
 async function loseQuorum(stage: WholeStage): Promise<void> {
-  const members = stage.design.site.hosts.filter(({ etcd }) => etcd !== undefined);
-  const lost = members.slice(0, -1);
+  const dnsNodes = await stage.kubectl(
+    `-n kube-system get pods -l k8s-app=kube-dns -o 'jsonpath={.items[*].spec.nodeName}'`,
+  );
+  stage.say(`  CoreDNS runs on ${dnsNodes}.`);
+  // The worst case: the host that is replaced last had a CoreDNS pod.
+  const runsDns = ({ name }: SiteHost): number => Number(dnsNodes.split(' ').includes(name));
+  const members = stage.design.site.hosts
+    .filter(({ etcd }) => etcd !== undefined)
+    .toSorted((a, b) => runsDns(b) - runsDns(a));
+  const lost = members.slice(0, -1).toReversed();
   const last = needed(lost[1] && members.at(-1), 'three etcd members');
   // This chapter installs new external members. “Replace a master” installs new masters.
   const isStacked = last.controlPlane !== undefined;
@@ -208,7 +220,7 @@ async function loseQuorum(stage: WholeStage): Promise<void> {
   // The member that is left needs some seconds to notice.
   await sleep(10_000);
   await typeChapter(stage, 'etcd has lost its quorum', values);
-  if (isStacked) for (const at of lost) await replaceMaster(stage, at);
+  if (isStacked) for (const at of lost) await replaceMaster(stage, at, last);
 }
 
 async function fillEtcd(stage: WholeStage): Promise<void> {

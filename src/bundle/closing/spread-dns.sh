@@ -45,7 +45,16 @@ is_spread() {
         }'
 }
 # Waits up to three minutes. The endpoints follow the pods a moment later.
-wait_for_rollout() { kube rollout status --request-timeout=0 --timeout=3m "$deployment" && sleep 3; }
+wait_for_rollout() {
+    kube rollout status --request-timeout=0 --timeout=3m "$deployment" || { name_unready_pods >&2; exit 1; }
+    sleep 3
+}
+name_unready_pods() {
+    kube get pods -l k8s-app=kube-dns -o 'jsonpath={range .items[*]}{.metadata.name},{.spec.nodeName},{.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}' |
+        awk -F, '$3 != "True" { print "The pod " $1 ($2 == "" ? " has no node." : " on the node " $2 " is not ready.") }'
+    echo 'If its node is down, Kubernetes replaces the pod after about five minutes. Run this command again then.'
+    echo 'Otherwise, this shows the cause: kubectl -n kube-system describe pods -l k8s-app=kube-dns'
+}
 # Adds a second pod, and replaces one pod at a time while the others answer. A restart would not help,
 # because without matchLabelKeys, the new pods avoid the old ones instead of each other.
 spread_by_own_rules() {

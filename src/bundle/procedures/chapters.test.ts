@@ -94,6 +94,13 @@ it('restores the quorum on the remaining masters, and asks no lost one', () => {
   );
 });
 
+it('deletes the nodes of the hosts that were named as lost, after the restore', () => {
+  const { calls } = runChapter(stackedDesign(5), quorum, { lost, through: 'master-5' });
+  expect(calls.at(-1)).toMatch(
+    new RegExp(`^master-5 lost=${lost} .* delete node --ignore-not-found \\$lost$`),
+  );
+});
+
 it('restores nothing from older data, or while etcd works', () => {
   for (const { isDone, calls } of [
     runChapter(stackedDesign(5), quorum, { lost, through: 'master-3' }),

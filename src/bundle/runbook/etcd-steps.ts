@@ -24,6 +24,7 @@ import {
   curlCheck,
   forgetSshHostKey,
   installOnHostCommands,
+  kubectl,
   onHost,
   retryCommand,
   onAll,
@@ -145,12 +146,24 @@ export function runningEtcdMemberOn(context: ExportContext, at: SiteHost): Runni
   };
 }
 
+/** Deletes the nodes in `$lost`, whose pods would otherwise block the rollout of CoreDNS. */
+function deleteLostNodesItems(masters: OnHosts): StepItem[] {
+  const deleteNodes = `${kubectl} delete node --ignore-not-found $lost`;
+  return [
+    stepText({
+      en: 'Delete the nodes of the lost hosts that you entered. Otherwise their pods, such as those of CoreDNS, start elsewhere only after five minutes or more:',
+    }),
+    stepCommands(`[ -z "$lost" ] || ${masters((at) => retryCommand(onHost(at, deleteNodes)))}`),
+  ];
+}
+
 function stackedRecoveryItems(remaining: OnHosts): StepItem[] {
   return [
     stepText({
       en: 'Restore it on the remaining masters. The commands first ask each of them, and stop nothing if one is not ready:',
     }),
     restoreStackedEtcd(remaining, '$left'),
+    ...deleteLostNodesItems(remaining),
     stepText(
       { en: 'Then replace each lost master: {replace}.' },
       { replace: chapters.replaceMaster },
@@ -191,6 +204,7 @@ function externalRecoveryItems(
     }),
     stepCommands(distributeSnapshot(through, chosenSnapshot, onMembers)),
     restoreExternalEtcd(onMembers, masters),
+    ...(masters === undefined ? [] : deleteLostNodesItems(masters)),
     ...(replaceMasterStep(context, written) === undefined
       ? []
       : [
