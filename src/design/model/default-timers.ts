@@ -63,6 +63,12 @@ export const kubekeyVipLease: LeaseTimers = { duration: 5, renewDeadline: 3, ret
  */
 export const talosVipSession = 60;
 
+/**
+ * The defaults of the keepalived in k0s, and the interval at which its proxy checks the masters.
+ * Source: k0s, pkg/component/controller/cplb.
+ */
+export const k0sVipTimers = { advertInterval: 1, priority: 200, checkInterval: 1 } as const;
+
 /** Returns the longest election timeout of a design's etcd clusters, in seconds. */
 export function longestElectionTimeout({ etcdClusters }: Topology): number {
   return Math.max(0, ...etcdClusters.map((each) => etcdTimersOf(each).electionTimeout / 1000));

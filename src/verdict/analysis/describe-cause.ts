@@ -49,9 +49,9 @@ export function describeOutageCause(
  */
 function describeVipStuckOnMaster(index: TopologyIndex, state: ClusterState): Message | undefined {
   if (state.usableControlPlanes.length === 0) return undefined;
-  for (const { endpoint, holder, unused } of state.vipHolders) {
+  for (const { endpoint, holder, unused, forwards } of state.vipHolders) {
     const part = index.components.get(holder ?? '');
-    if (part === undefined || unused === true) continue;
+    if (part === undefined || unused === true || forwards === true) continue;
     if (part.kind === 'load-balancer' && part.software !== 'none') continue;
     return message(keptByMaster, { name: nameOf(index, part.host), vip: nameOf(index, endpoint) });
   }
@@ -77,7 +77,9 @@ export function isVipHeldButUnusable(
   { vipHolders }: ClusterState,
   cause: UnavailabilityCause,
 ): boolean {
-  const isKept = vipHolders.some(({ holder, unused }) => holder !== null && unused !== true);
+  const isKept = vipHolders.some(
+    ({ holder, unused, forwards }) => holder !== null && !unused && !forwards,
+  );
   return cause === 'no-endpoint' && isKept;
 }
 

@@ -129,6 +129,11 @@ export interface Installer {
   readonly outlivedByKubeVip?: true;
   /** Whether the nodes have no shell, so that no other program can be installed on them. */
   readonly isSealed?: true;
+  /**
+   * Whether the configs keep a zone label that `isForeign`, because running nodes may have it: Talos
+   * removes a label that its new config lacks, and k0sctl restarts a node whose labels change.
+   */
+  readonly keepsForeignLabels?: true;
 }
 
 /** The defaults of each installer, as in its source code and documentation of August 2026. */
@@ -256,6 +261,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     hasOnlyStackedEtcd: true,
     adminPort: 50_000,
     vip: 'etcd',
+    keepsForeignLabels: true,
     isSealed: true,
   },
   /**
@@ -277,6 +283,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     hasLocalEtcdClients: true,
     hasMetricsOnWorkers: true,
     vip: 'vrrp',
+    keepsForeignLabels: true,
   },
   /**
    * A manual installation: the Kubernetes programs run as host services, with their upstream
@@ -357,4 +364,9 @@ export function fallbackHealthCheck(cluster: ApiSettings): { readonly healthChec
  */
 export function canExternalLbCheckReadyz(cluster: Cluster): boolean {
   return installerOf(cluster).usesKubeadm || answersReadyz(cluster) === true;
+}
+
+/** Whether a VIP on the masters is the keepalived that is built into k0s. */
+export function hasK0sVip(cluster: Cluster): boolean {
+  return installerOf(cluster).vip === 'vrrp';
 }

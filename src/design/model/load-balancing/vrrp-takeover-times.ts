@@ -11,7 +11,10 @@ export interface TimeSpan {
  * VRRP skew time in seconds: how much longer than three advertisement intervals a host of this
  * priority waits (RFC 9568, 6.1).
  */
-export function skewTime({ advertInterval }: VrrpSettings, priority: number): number {
+export function skewTime(
+  { advertInterval }: Pick<VrrpSettings, 'advertInterval'>,
+  priority: number,
+): number {
   return ((256 - Math.min(255, Math.max(1, priority))) / 256) * advertInterval;
 }
 

@@ -3,6 +3,7 @@ import { installerOf } from '../../../../design/model/control-plane/installer.ts
 import { isDisabledByFault } from '../../../conditions/stops.ts';
 import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
 import {
+  k0sVipTimers,
   kubeVipLeaseOf,
   longestElectionTimeout,
   talosVipSession,
@@ -22,12 +23,12 @@ import {
   skewTime,
   vipPreemptionTime,
 } from '../../../../design/model/load-balancing/vrrp-takeover-times.ts';
-import type { AddressMove, Duration, Interruption } from '../scenario-report.ts';
+import type { AddressMove, Duration } from '../scenario-report.ts';
 import type { SideState } from '../../verdict.ts';
 import { checkPaceOf, failureDetectionTime } from './backend-notice.ts';
 import { arpDelay, kubeVipTakeoverTime } from './lease.ts';
 import { roundForSentence, nameMessage } from './names.ts';
-import type { Situation, HolderChange } from './situation.ts';
+import type { Situation } from './situation.ts';
 import { isRunningCluster } from '../../../../design/model/provenance/running-cluster.ts';
 
 const texts = localizedTexts({
@@ -63,8 +64,7 @@ const texts = localizedTexts({
   session:
     'Unless the last holder releases the VIP, Talos waits until that holder’s etcd session of {seconds} s expires',
   noMaster: 'Clients here reach no working master at the VIP',
-  ownVip: '{installer} moves {endpoint} to {to}. It is not known how long that takes',
-  untilMoved: 'the time until {endpoint} moves',
+  k0s: 'The keepalived of k0s on {to} takes the VIP after at most 3 × advert_int {advert} s + skew {skew} s, by default',
 });
 
 /**
@@ -74,7 +74,7 @@ const texts = localizedTexts({
 export function vipFailovers(before: Situation, now: Situation, side: SideState): AddressMove[] {
   return now.vipHolderChanges(before, side).flatMap((change): AddressMove[] => {
     const { endpoint, from, stays } = change;
-    if (stays || hasUnknownDuration(now, change)) return [];
+    if (stays) return [];
     // Treat the VIP as lost if its new holder cannot serve it, for example because that host is in
     // another subnet.
     const isLost =
@@ -84,35 +84,9 @@ export function vipFailovers(before: Situation, now: Situation, side: SideState)
     const { takes, why } =
       endpoint.kind === 'vip'
         ? vrrpMoveTiming(before, now, endpoint, from, to)
-        : leaseMoveTiming(now, from, to);
+        : mastersVipMoveTiming(now, from, to);
     return [{ endpoint: endpoint.id, from, to, takes, why }];
   });
-}
-
-/**
- * Returns the failovers of an installer's built-in VRRP VIP, as interruptions of unknown duration.
- */
-export function untimedVipFailovers(
-  before: Situation,
-  now: Situation,
-  side: SideState,
-): Interruption[] {
-  return now.vipHolderChanges(before, side).flatMap((change): Interruption[] => {
-    if (!hasUnknownDuration(now, change)) return [];
-    const data = {
-      installer: installerOf(now.index.topology.cluster).name,
-      endpoint: nameMessage(now.index, change.endpoint.id),
-      ...(change.to !== null && { to: nameMessage(now.index, change.to) }),
-    };
-    return [
-      { what: message(texts.ownVip, data), takes: null, unknown: message(texts.untilMoved, data) },
-    ];
-  });
-}
-
-function hasUnknownDuration(now: Situation, { endpoint, from, to, stays }: HolderChange): boolean {
-  const moves = endpoint.kind === 'kube-vip' && !stays && to !== null && to !== from;
-  return moves && installerOf(now.index.topology.cluster).vip === 'vrrp';
 }
 
 /** Returns the VIPs that stay where they are, but would have another holder after a fresh start. */
@@ -199,7 +173,7 @@ function vrrpMoveTiming(
   };
 }
 
-function leaseMoveTiming(now: Situation, from: string | null, to: string | null): Timing {
+function mastersVipMoveTiming(now: Situation, from: string | null, to: string | null): Timing {
   const { topology } = now.index;
   const { vip } = installerOf(topology.cluster);
   const lease = kubeVipLeaseOf(topology);
@@ -207,6 +181,12 @@ function leaseMoveTiming(now: Situation, from: string | null, to: string | null)
   if (to === null) {
     const hasLease = vip === undefined;
     return { takes: null, why: message(hasLease ? texts.leaseLost : texts.noMaster) };
+  }
+  if (vip === 'vrrp') {
+    const { advertInterval: advert, priority } = k0sVipTimers;
+    const skew = skewTime(k0sVipTimers, priority);
+    const data = { to: nameMessage(now.index, to), advert, skew: roundForSentence(skew) };
+    return { takes: { min: 0, max: 3 * advert + skew }, why: message(texts.k0s, data) };
   }
   if (vip === 'etcd') {
     // Add three etcd election timeouts: up to two for an election, and one by which the new leader

@@ -1,0 +1,50 @@
+/**
+ * The built-in VIP of k0s. Its keepalived has no check, and a proxy on the holder forwards to all
+ * masters. Source: k0sproject/k0s, pkg/component/controller/cplb.
+ */
+import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
+import { k0sVipTimers } from '../../../../design/model/default-timers.ts';
+import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
+import { isOlder } from '../../../../design/model/releases/release.ts';
+import type { SideState } from '../../verdict.ts';
+import { nameMessage } from './names.ts';
+import type { Situation } from './situation.ts';
+
+const texts = localizedTexts({
+  stays: '{holder} keeps {endpoint} until it fails, because all masters have the same priority.',
+  unchecked:
+    '{holder} holds {endpoint}, because the keepalived of k0s does not check the API server.',
+  forwards: 'The proxy of k0s on {holder} forwards to the masters that work.',
+  stale:
+    'Up to k0s 1.34.1, the proxy on {holder} learns its targets only from its own API server. Until that is back, some new connections fail.',
+});
+
+const checksMasters = ({ topology }: TopologyIndex): boolean =>
+  !isOlder(topology.cluster.kubernetesVersion, '1.34.2');
+
+/**
+ * The seconds until the holder's proxy drops the masters `lost`. Its check has no timeout, so only
+ * a host that still answers fails it in a known time.
+ */
+export function k0sProxyNotice(
+  now: Situation,
+  side: SideState,
+  lost: readonly string[],
+): number | 'unknown' {
+  const answers = (id: string): boolean => now.isRunning(id) && now.sideReaches(side, id);
+  return checksMasters(now.index) && lost.every(answers) ? k0sVipTimers.checkInterval : 'unknown';
+}
+
+/** Explains each VIP of k0s whose holder has no working API server, or is not the first master. */
+export function describeKeptK0sVips(now: Situation, side: SideState): Message[] {
+  const { index } = now;
+  return side.vipHolders.flatMap(({ endpoint, holder: fresh }) => {
+    const holder = now.holderOf(side, endpoint);
+    if (holder === null || !now.isK0sVip(endpoint)) return [];
+    const data = { holder: nameMessage(index, holder), endpoint: nameMessage(index, endpoint) };
+    if (now.isUsable(holder)) return holder === fresh ? [] : message(texts.stays, data);
+    const proxy = checksMasters(index) ? texts.forwards : texts.stale;
+    const said = side.api === 'unavailable' ? [texts.unchecked] : [texts.unchecked, proxy];
+    return said.map((text) => message(text, data));
+  });
+}
