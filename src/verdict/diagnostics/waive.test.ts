@@ -27,7 +27,7 @@ function waiversAfter(before: Topology, command: Command): readonly Waiver[] {
 }
 
 const afterWaiving = (before: Topology, waiver: Waiver): readonly Waiver[] =>
-  waiversAfter(before, waiveCommand(before, waiver, title));
+  waiversAfter(before, waiveCommand(before, waiver, title, []));
 const afterRemoving = (before: Topology, waiver: Waiver): readonly Waiver[] =>
   waiversAfter(before, removeWaiverCommand(before, waiver, title));
 
@@ -48,7 +48,7 @@ describe('waiveCommand', () => {
 
   it('is refused without a reason', () => {
     const before = withWaivers();
-    const command = waiveCommand(before, { ...one, reason: ' ' }, title);
+    const command = waiveCommand(before, { ...one, reason: ' ' }, title, []);
     expect(applyCommand(before, command)).toMatchObject({ ok: false });
   });
 });
@@ -63,12 +63,12 @@ describe('removeWaiverCommand', () => {
 describe('the undo step', () => {
   it.each([
     [
-      waiveCommand(withWaivers(), one, title),
+      waiveCommand(withWaivers(), one, title, []),
       'Waive “Only one etcd member”',
       '豁免“etcd 只有一个成员”',
     ],
     [
-      waiveCommand(withWaivers(), { ...one, severity: 'info' }, title),
+      waiveCommand(withWaivers(), { ...one, severity: 'info' }, title, []),
       'Change severity of “Only one etcd member”',
       '调整“etcd 只有一个成员”的严重程度',
     ],

@@ -96,7 +96,7 @@ it('keeps what it covers when the reason changes', () => {
     severity: 'off',
     reason: 'New',
   } as const;
-  const edited = after(index, waiveCommand(index.topology, waiver, message({ en: 'Title' })));
+  const edited = after(index, waiveCommand(index.topology, waiver, message({ en: 'Title' }), []));
   const covers = ['etcd/two-zones', 'failure-domain/zone-not-survived'];
   expect(edited.topology.checks.waivers).toEqual([{ ...waiver, covers }]);
 });

@@ -1,21 +1,36 @@
 import type { Waiver } from '../topology.ts';
 
+/** The parts of a problem that decide which waiver applies. */
+export interface WaivableProblem {
+  readonly rule: string;
+  readonly targets: readonly [{ id: string }, ...unknown[]];
+  readonly data?: Readonly<Record<string, unknown>>;
+}
+
 /**
  * Returns the waiver for a problem. A waiver for its first element takes priority over one for the
  * whole rule, and a later waiver over an earlier one.
  */
-export function waiverOf(
-  waivers: readonly Waiver[],
-  {
-    rule,
-    targets: [about],
-  }: { readonly rule: string; readonly targets: readonly [{ id: string }, ...unknown[]] },
-): Waiver | undefined {
-  const ofRule = waivers.filter((waiver) => waiver.rule === rule);
-  return (
-    ofRule.findLast(({ element }) => element === about.id) ??
-    ofRule.findLast(({ element }) => element === undefined)
+export function waiverOf(waivers: readonly Waiver[], problem: WaivableProblem): Waiver | undefined {
+  const fitting = waivers.filter(
+    (waiver) =>
+      appliesTo(waiver, problem) &&
+      omissionsOf(problem).every((each) => waiver.covers?.includes(each) ?? true),
   );
+  return fitting.findLast(({ element }) => element !== undefined) ?? fitting.at(-1);
+}
+
+/** Whether `waiver` is for the rule of `problem`, and for its first element or for all. */
+export function appliesTo({ rule, element }: Waiver, problem: WaivableProblem): boolean {
+  return rule === problem.rule && (element === undefined || element === problem.targets[0].id);
+}
+
+/** The rule for all that the export leaves out. Its waiver hides only the omissions that it `covers`. */
+export const notExportedRule = 'control-plane/not-exported';
+
+/** The ids of the gaps, settings or parts that a problem of `notExportedRule` is about. */
+export function omissionsOf({ data = {} }: WaivableProblem): readonly string[] {
+  return typeof data['omits'] === 'string' ? data['omits'].split(' ') : [];
 }
 
 /** The rule whose waiver for one element accepts the loss of that element. */
