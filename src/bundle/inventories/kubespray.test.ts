@@ -136,6 +136,25 @@ describe('kubespray', () => {
     expect(none.all).not.toHaveProperty('loadbalancer_apiserver');
   });
 
+  it('writes all of no_proxy if the load balancer has no address, which Kubespray would need', () => {
+    const behindProxy = () =>
+      topology()
+        .stacked(3)
+        .cluster({ httpProxy: 'http://proxy.test:3128', noProxy: ['.corp.test'] });
+    const { all } = kubesprayExportOf(behindProxy().cloudLoadBalancer('aws'));
+    expect(String(all['no_proxy']).split(',')).toEqual(
+      expect.arrayContaining([
+        ...['localhost', '127.0.0.1', '.svc', '10.244.0.0/16', '10.96.0.0/16', '.corp.test'],
+        ...['api.example.internal', 'master-1', '10.0.0.11'],
+      ]),
+    );
+    const withAddress = kubesprayExportOf(behindProxy().kubeVip('10.0.0.100')).all;
+    expect([withAddress['no_proxy'], withAddress['additional_no_proxy']]).toEqual([
+      undefined,
+      '.corp.test',
+    ]);
+  });
+
   it('notes what it does not support', () => {
     const { notes, group } = kubesprayExportOf(
       topology()

@@ -4,14 +4,13 @@ import { sh } from '../../format/shell.ts';
 import { printYaml, YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
 import { canonicalIp, parseCidr, type Cidr, type IpFamily } from '../../design/model/network/ip.ts';
 import { kubeVipLeaseOf } from '../../design/model/default-timers.ts';
-import type { Cluster } from '../../design/model/topology.ts';
 import { etcdSettings } from '../etcd/settings.ts';
 import type { BundleFile, ExportContext, Exporter } from '../exporter.ts';
 import { apiServerSans } from '../../design/site/cert-sans.ts';
 import { interfaceOf } from '../load-balancer/keepalived.ts';
 import { namedPluginOf } from '../../design/site/network-plugin.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
-import { parseNoProxyEntry, proxyUrl } from '../../design/site/proxy.ts';
+import { parseNoProxyEntry, proxyUrl, proxyVariables } from '../../design/site/proxy.ts';
 import { addressInFamily, urlHost } from '../../design/site/site.ts';
 import {
   inventoryHeading,
@@ -143,39 +142,59 @@ function allHostsVariables(context: ExportContext): YamlEntry[] {
     { key: 'ipv6_stack', value: usesFamily('IPv6') },
     { key: 'kube_apiserver_port', value: topology.cluster.apiServerPort },
     ...endpointVariables(context),
-    ...httpProxyVariables(topology.cluster),
+    ...httpProxyVariables(context),
   ];
 }
 
 /**
  * Returns the HTTP proxy variables. Kubespray adds the cluster's hosts and networks to `no_proxy`
- * itself.
+ * itself, but that task fails if `loadbalancer_apiserver` has no address (roles/network_facts).
  */
-function httpProxyVariables({ httpProxy = '', noProxy = [] }: Cluster): YamlEntry[] {
+function httpProxyVariables(context: ExportContext): YamlEntry[] {
+  const { index, site } = context;
+  const { httpProxy = '', noProxy = [] } = index.topology.cluster;
   const url = proxyUrl(httpProxy);
-  const exceptions = noProxy.flatMap((each) => parseNoProxyEntry(each) ?? []);
   if (url === undefined) return [];
+  const exceptions = noProxy.flatMap((each) => parseNoProxyEntry(each) ?? []);
+  const hosts = site.hosts.flatMap(({ name, addresses }) => [name, ...addresses]);
+  const own = proxyVariables(index, site).find(({ name }) => name === 'no_proxy')?.value ?? '';
   return [
     { key: 'http_proxy', value: url },
     { key: 'https_proxy', value: url },
-    { key: 'additional_no_proxy', value: exceptions.join(',') || undefined },
+    hasBalancerInFront(context) && balancerAddress(context) === undefined
+      ? {
+          key: 'no_proxy',
+          value: [...new Set(['127.0.0.1', ...own.split(','), ...hosts])].join(','),
+        }
+      : { key: 'additional_no_proxy', value: exceptions.join(',') || undefined },
   ];
+}
+
+/** Whether the inventory has `loadbalancer_apiserver`, instead of Kubespray's proxy on each node. */
+function hasBalancerInFront({ site }: ExportContext): boolean {
+  const { host, endpoint } = site.endpoint;
+  if (host === undefined) return false;
+  if (endpoint === undefined) return site.loadBalancers.length > 0;
+  return endpoint.kind !== 'direct' && endpoint.kind !== 'node-proxy';
+}
+
+function balancerAddress({ site: { endpoint } }: ExportContext): string | undefined {
+  return endpoint.endpoint?.kind === 'dns' ? undefined : endpoint.addresses[0];
 }
 
 /**
  * Returns the variables for the API endpoint: a load balancer in front of the masters, or
  * Kubespray's proxy on each node.
  */
-function endpointVariables({ site }: ExportContext): YamlEntry[] {
-  const { host, port, addresses, endpoint: drawn } = site.endpoint;
+function endpointVariables(context: ExportContext): YamlEntry[] {
+  const { host, port, endpoint: drawn } = context.site.endpoint;
   if (drawn?.kind === 'node-proxy') {
     return [
       { key: 'loadbalancer_apiserver_localhost', value: true },
       { key: 'loadbalancer_apiserver_type', value: drawn.software },
     ];
   }
-  const oneInFront = drawn === undefined ? site.loadBalancers.length > 0 : drawn.kind !== 'direct';
-  if (host === undefined || !oneInFront) {
+  if (host === undefined || !hasBalancerInFront(context)) {
     return [
       {
         key: 'loadbalancer_apiserver_localhost',
@@ -194,7 +213,7 @@ function endpointVariables({ site }: ExportContext): YamlEntry[] {
     },
     {
       key: 'loadbalancer_apiserver',
-      value: { address: drawn?.kind === 'dns' ? undefined : addresses[0], port },
+      value: { address: balancerAddress(context), port },
       comment: `If your kubespray reports these two as removed, use kube_apiserver_endpoint: ${url} instead.`,
     },
     { key: 'loadbalancer_apiserver_localhost', value: false },
