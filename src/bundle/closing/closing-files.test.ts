@@ -1,10 +1,12 @@
 import { spawnSync } from 'node:child_process';
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 import { labelAndDnsScripts, dnsScript, labelScript } from './closing-files.ts';
+import { lacksZoneLabels } from './missing-labels.ts';
 
 /**
  * A stub of kubectl. It answers queries from environment variables such as `NODES`, and prints the
@@ -13,9 +15,12 @@ import { labelAndDnsScripts, dnsScript, labelScript } from './closing-files.ts';
 const kubectl = `kubectl() { case $* in
   *quorate/region}*) ;;
   *'get nodes'*) echo "\${NODES:?}" ;;
+  *'get replicasets'*) echo "$SPREAD" ;;
   *'get deployments'*) echo deployment/coredns ;;
   *endpointslices*) echo "$SERVING" ;;
   *tolerations*) echo node-role.kubernetes.io/control-plane ;;
+  *'rollout status'*) [ -z "$PODS" ] ;;
+  *'get pods'*jsonpath*) echo "$PODS" ;;
   *'get pods'*) printf 'pod/a\\npod/b\\n' ;;
   *readyReplicas*) echo "$SERVING" | awk '{ print NF }' ;;
   *' get '*) echo "$REPLICAS" ;;
@@ -31,7 +36,11 @@ function designWithZones(...names: string[]): Topology {
 const named = designWithZones('fra', 'muc', 'ber');
 const unnamed = designWithZones('zone-a', 'zone-b', 'zone-c');
 const chinese = designWithZones('亦庄', '通州', 'ber');
-const inCloud: Topology = { ...named, cluster: { ...named.cluster, environment: 'aws' } };
+const inAws = (design: Topology): Topology => ({
+  ...design,
+  cluster: { ...design.cluster, environment: 'aws' },
+});
+const inCloud = inAws(designWithZones('eu-west-1a', 'eu-west-1b', 'eu-west-1c'));
 
 function runScript(
   design: Topology,
@@ -40,6 +49,7 @@ function runScript(
   nodes: string,
   serving = '',
   replicas = 1,
+  more: Readonly<Record<string, string>> = {},
 ) {
   const file = labelAndDnsScripts(indexTopology(design), '').find((each) => each.path === path);
   return spawnSync('sh', ['-s', '--', ...words], {
@@ -49,6 +59,9 @@ function runScript(
       NODES: nodes.replaceAll(' ', '\n'),
       SERVING: serving,
       REPLICAS: String(replicas),
+      SPREAD: 'hosts-and-zones',
+      PODS: '',
+      ...more,
     },
     encoding: 'utf8',
   });
@@ -111,7 +124,21 @@ describe('label-nodes.sh', () => {
       ['master-3 "ber"'],
     ],
     ['sets nothing in a cloud', inCloud, [], 'master-1,,', []],
-  ])('%s', (_, design, words, nodes, expected) => {
+    [
+      'sets a foreign name on request',
+      inAws(unnamed),
+      ['--all'],
+      'master-1,,',
+      ['master-1 "zone-a"'],
+    ],
+    [
+      'sets a foreign name that nodes have',
+      inAws(unnamed),
+      [],
+      'master-1,, w,zone-a,',
+      ['master-1 "zone-a"'],
+    ],
+  ])('on a running cluster, %s', (_, design, words, nodes, expected) => {
     const { stdout, status } = runScript(design, labelScript, words, nodes);
     const patches = stdout.matchAll(/patch node (\S+) .*io\/zone":([^}]+)/g);
     expect([status, Array.from(patches, ([, node, value]) => `${node} ${value}`)]).toEqual([
@@ -154,8 +181,54 @@ describe('label-nodes.sh', () => {
       buildDesignBundle(design, 'en').files.find(({ path }) => path === 'setup.sh')?.content;
     expect(setupOf(unnamed)).toContain('${confirmed:+--all}');
     expect(setupOf(inCloud)).not.toContain('${confirmed:+--all}');
-    expect(setupOf(inCloud)).toMatch(/In a cloud.* -- --all' <tools\/label-nodes\.sh/);
   });
+
+  it('labels every node of a new cluster or fails as announced, and no node of an old one', () => {
+    const names = ['zone-a', 'zone-b', 'fra', '亦庄', 'eu-west-1a', 'eu-west-1b', 'europe-west1-b'];
+    fc.assert(
+      fc.property(
+        fc.shuffledSubarray(names, { minLength: 3, maxLength: 3 }),
+        fc.constantFrom(...(['on-premises', 'aws', 'gcp'] as const)),
+        (zones, environment) => {
+          const built = designWithZones(...zones);
+          const design = { ...built, cluster: { ...built.cluster, environment } };
+          const nodes = 'master-1,, master-2,, master-3,,';
+          const { status, stdout } = runScript(design, labelScript, [], nodes, '', 1, {
+            SPREAD: '',
+          });
+          const labels = Array.from(stdout.matchAll(/io\/zone":"([^"]+)/g), ([, label]) => label);
+          expect([status, lacksZoneLabels(indexTopology(design))]).toEqual(
+            labels.length === 3 ? [0, false] : [1, true],
+          );
+          const usable = { 'on-premises': /^[a-z]/, aws: /^eu-/, gcp: /^europe-/ }[environment];
+          expect(labels).toEqual(zones.filter((name) => usable.test(name)));
+          const old = runScript(design, labelScript, [], nodes);
+          expect(old.status).toBe(0);
+          expect(old.stdout).not.toMatch(
+            environment === 'on-premises' ? /patch .*"zone-/ : /patch/,
+          );
+        },
+      ),
+      { numRuns: 25 },
+    );
+  });
+
+  it.each(['k3s', 'rke2', 'kubespray', 'kubekey', 'talos', 'k0s'] as const)(
+    'has configs with a foreign label only where leaving it out would change running nodes: %s',
+    (installer) => {
+      const built = inAws(unnamed);
+      const { files } = buildDesignBundle(
+        { ...built, cluster: { ...built.cluster, installer } },
+        'en',
+      );
+      const keeps = installer === 'talos' || installer === 'k0s';
+      const configs = files.filter(({ path }) => /\.ya?ml$/.test(path));
+      expect(configs.some(({ content }) => /io\/zone\W+zone-a/.test(content))).toBe(keeps);
+      expect(files.find(({ path }) => path === 'README.md')?.content).toContain(
+        keeps ? 'give the nodes the labels zone-a' : 'do not get the labels zone-a',
+      );
+    },
+  );
 });
 
 describe('spread-dns.sh', () => {
@@ -185,6 +258,15 @@ describe('spread-dns.sh', () => {
     const { stdout } = runScript(named, dnsScript, ['--keep-rules'], nodes, serving, replicas);
     expect(/scale|delete/.exec(stdout)?.[0]).toBe(change);
     expect(stdout).not.toMatch(/patch|restart|pod\/b/);
+  });
+
+  it.each([[[]], [['--keep-rules']]])('names the pods that block a rollout: %j', (words) => {
+    const PODS = 'dns-1,a,True\ndns-2,b,False\ndns-3,,';
+    const { status, stderr } = runScript(named, dnsScript, words, 'a,,,', 'a', 2, { PODS });
+    expect(status).toBe(1);
+    expect(stderr).toMatch(
+      /^The pod dns-2 on the node b is not ready\.\nThe pod dns-3 has no node\./,
+    );
   });
 
   it('asks for two pods, and requires only a label that every node has', () => {

@@ -1,12 +1,49 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { message, type Message } from '../../design/model/message.ts';
-import { unlabelledLocations } from '../../design/site/location-labels.ts';
-import { joinWithSpaces } from '../../report/blocks/inline.ts';
+import { installerOf } from '../../design/model/control-plane/installer.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import {
+  foreignLocations,
+  hasNodesInSeveralZones,
+  locationsLackingLabel,
+  unlabelledLocations,
+} from '../../design/site/location-labels.ts';
+import { joinSentences } from '../../report/blocks/inline.ts';
 import { rule } from '../../verdict/diagnostics/rules/failure-domain/no-node-label.ts';
 
-/** Says which zones and regions give their nodes no label, and where the user enters one. */
+const texts = localizedTexts({
+  foreign:
+    'The nodes do not get the {count|label|labels} {names}, because your cloud uses other names.',
+  kept: '**The files for {installer} give the nodes the {count|label|labels} {names}, but your cloud uses other names.**',
+  driver: 'With a wrong zone label, the kubelet refuses the cloud’s storage driver.',
+  enter:
+    'Under “Hosts”, enter the provider’s name as the node label of each location, or set its `nodeLabel`. Then export again. If running nodes have a label already, enter that one.',
+  stops: '**Without zone labels, the installation of a new cluster stops.**',
+});
+
+/** Whether `label-nodes.sh` fails on a new cluster, because the nodes of a zone get no label. */
+export function lacksZoneLabels(index: TopologyIndex): boolean {
+  const { keepsForeignLabels } = installerOf(index.topology.cluster);
+  const lacking = keepsForeignLabels ? unlabelledLocations(index) : locationsLackingLabel(index);
+  return hasNodesInSeveralZones(index) && lacking.some(({ kind }) => kind === 'zone');
+}
+
+/** Says which zones and regions give their nodes no usable label, and where the user enters one. */
 export function missingLabelNotes(index: TopologyIndex): Message[] {
-  const names = unlabelledLocations(index).map(({ name }) => name);
-  const problem = message(rule.says['missing'] ?? rule.title, { names, count: names.length });
-  return names.length === 0 ? [] : [joinWithSpaces(problem, rule.remedy)];
+  const { name: installer, keepsForeignLabels } = installerOf(index.topology.cluster);
+  const [unlabelled = false, foreign = false] = [unlabelledLocations, foreignLocations].map(
+    (find) => {
+      const names = find(index).map(({ name }) => name);
+      return names.length > 0 && { names, count: names.length, installer };
+    },
+  );
+  if (!unlabelled && !foreign) return [];
+  return [
+    joinSentences(
+      unlabelled && message(rule.says['missing'] ?? rule.title, unlabelled),
+      foreign && message(keepsForeignLabels ? texts.kept : texts.foreign, foreign),
+      foreign && texts.driver,
+      lacksZoneLabels(index) && texts.stops,
+      foreign ? texts.enter : rule.remedy,
+    ),
+  ];
 }

@@ -1,6 +1,7 @@
 import { nameOf } from '../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { labelOfLocation } from '../../design/site/location-labels.ts';
 import { unfilledValueLabel, type OpenValue } from '../../design/site/open-values.ts';
 import { command } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
@@ -8,6 +9,7 @@ import { inlineCode } from '../../report/blocks/inline.ts';
 const texts = localizedTexts({
   value: { en: '{name}: {value}', as: 'chosen' },
   none: 'none',
+  foreign: 'the provider’s name is missing',
   taken: 'Another location has the node label of {name} too, so neither gets it.',
   enter: 'Enter them in Hosts, or with a command such as {command}.',
 });
@@ -17,7 +19,8 @@ export function describeGap(index: TopologyIndex, gap: OpenValue): Message {
   const { what, element = '' } = gap;
   if (what === 'node-label' && index.domains.get(element)?.nodeLabel !== undefined)
     return message(texts.taken, { name: nameOf(index, element) });
-  const value = gap.example ?? message(texts.none);
+  const isForeign = what === 'node-label' && labelOfLocation(index, element) !== undefined;
+  const value = gap.example ?? message(isForeign ? texts.foreign : texts.none);
   return message(texts.value, { name: unfilledValueLabel(index, gap), value });
 }
 

@@ -1,19 +1,14 @@
 import { isCloud } from '../../design/model/network/environment.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { locationLabels, type LocationLabel } from '../../design/site/location-labels.ts';
-import { inlineCode } from '../../report/blocks/inline.ts';
-import { closingExporter, labelScript } from '../closing/closing-files.ts';
+import { closingExporter } from '../closing/closing-files.ts';
 import { postInstallSteps, kubeadmAccess } from '../closing/closing-steps.ts';
-import { missingLabelNotes } from '../closing/missing-labels.ts';
+import { lacksZoneLabels, missingLabelNotes } from '../closing/missing-labels.ts';
 import type { ExportContext } from '../exporter.ts';
-import { stepReminder, stepText } from '../shell/step.ts';
+import { failureHint, stepCommands, stepReminder, stepText, type StepItem } from '../shell/step.ts';
 import { firstMaster, type MakeStep } from './step.ts';
 
 const texts = localizedTexts({
-  cloud:
-    'In a cloud, `setup.sh` sets no zone labels, because the cloud’s drivers set their own. Without labels, all CoreDNS pods can be in one zone. If you use no such driver, run {command}. When the nodes have labels, run `sh setup.sh` again.',
-  unconfirmed:
-    'The nodes get the labels {names} only with `sh setup.sh --examples-are-right`, because these look like example names. Without labels, all CoreDNS pods can be in one zone. Use that option once, or rename the locations in the design.',
   example: 'Labels of the nodes: {names}',
   undo: 'The labels and the spread of CoreDNS stay, because volumes and workloads can depend on the labels.',
 });
@@ -27,31 +22,21 @@ const labelsOfNodes = ({ site, index }: ExportContext): LocationLabel[] => [
   ),
 ];
 
-const labelsNeedingConsent = (context: ExportContext): string[] =>
-  labelsOfNodes(context).flatMap(({ needsConsent, value }) => (needsConsent ? value : []));
-
 /**
- * Returns a message that lists the zone and region labels that look like examples. `setup.sh` sets
- * them only with `--examples-are-right`.
+ * Returns a message that lists the zone and region labels that look like examples. A running cluster
+ * gets them only with `--examples-are-right`.
  */
 export function exampleLabelMessages(context: ExportContext): Message[] {
-  const names = labelsNeedingConsent(context);
+  const names = labelsOfNodes(context).flatMap((each) => (each.needsConsent ? each.value : []));
   if (names.length === 0 || isCloud(context.index.topology.cluster.environment)) return [];
   return [message(texts.example, { names })];
 }
 
-/** Says which labels `setup.sh` does not set by itself, and how the operator sets them. */
-export function unsetZoneLabelNotes(context: ExportContext): Message[] {
-  return [...missingLabelNotes(context.index), ...labelConsentNotes(context)];
-}
-
-function labelConsentNotes(context: ExportContext): Message[] {
-  const names = labelsNeedingConsent(context);
-  const [master] = context.site.controlPlanes;
-  if (names.length === 0 || master === undefined) return [];
-  if (exampleLabelMessages(context).length > 0) return [message(texts.unconfirmed, { names })];
-  const command = inlineCode(kubeadmAccess(master).runScript(labelScript, ['--all']));
-  return [message(texts.cloud, { command })];
+/** Stops `setup.sh` at step 0 if it would later fail to label the nodes of a new cluster. */
+export function zoneLabelChecks({ index, isForScript }: ExportContext): StepItem[] {
+  if (!lacksZoneLabels(index)) return [];
+  const hints = missingLabelNotes(index).map(({ text, data }) => failureHint(text, data));
+  return isForScript ? [...hints, { ...stepCommands('false'), only: 'no-cluster-yet' }] : hints;
 }
 
 const labelAndSpreadDnsStep: MakeStep = (context, written) => {
@@ -70,7 +55,7 @@ const labelAndSpreadDnsStep: MakeStep = (context, written) => {
     title: closingExporter.title,
     run: [
       ...run,
-      ...unsetZoneLabelNotes(context).map(({ text, data }) => stepReminder(text, data)),
+      ...missingLabelNotes(context.index).map(({ text, data }) => stepReminder(text, data)),
     ],
     check,
     undo: [stepText(texts.undo)],

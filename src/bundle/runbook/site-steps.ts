@@ -11,6 +11,7 @@ import { destroysCreatedKeys, firstMaster, splitIntoBatches, type MakeStep } fro
 import { copyImagesItems } from './copy-images-items.ts';
 import { fileAt } from '../files.ts';
 import { hostChecksPath } from '../host-checks.ts';
+import { zoneLabelChecks } from './closing-step.ts';
 import { describeLogin } from './on-script.ts';
 
 export const preflightStep: MakeStep = (context) => {
@@ -33,6 +34,7 @@ export const preflightStep: MakeStep = (context) => {
       ...firewallAndDhcpItems(context),
     ],
     check: [
+      ...zoneLabelChecks(context),
       stepText({ en: 'Every host is “ready”. Otherwise the line says what is wrong.' }),
       stepCommands(`sh ${hostChecksPath}`),
       ...(vips.length === 0
