@@ -28,6 +28,9 @@ is_answered() { [ -e "$cluster/api" ] && any master && has_quorum || no 'connect
 # run_kubeadm ACTION ROLE MESSAGE. With the file “fails”, it ends halfway, once.
 run_kubeadm() {
     ! has etc/kubernetes/kubelet.conf || no 'kubelet.conf exists'
+    if [ "$1 $2" = 'join master' ] && grep -qs cloud/gcp "$cluster/terraform"; then
+        grep -qF "\"$host\"" "$cluster/terraform" || harm 'joins while it is a target of Google Cloud'
+    fi
     read -r authority <"$cluster/api"
     put etc/kubernetes/pki/ca.crt "BEGIN $authority" && put etc/kubernetes/kubelet.conf && put "var/log/kubeadm-$1.log"
     [ "$2" != master ] || { put etc/kubernetes/admin.conf 'kind: Config' && { any member || start_member stacked; }; }
@@ -226,5 +229,11 @@ case $self in
     gen-certs.sh) : >"$here/certificates" && mkdir -p "$AUTHORITY" && : >"$AUTHORITY/ca.key" ;;
     cmp) cat >/dev/null ;;
     openssl) case $* in *-subject*kubelet*) cat "$5" ;; *) has certificates || no 'no such file' ;; esac ;;
-    terraform) if [ "$2" = apply ]; then : >"$cluster/terraform"; elif [ "$2" = output ]; then [ -e "$cluster/terraform" ]; fi ;;
+    # The state is the option “joining=…” of the last apply. Only “output -json” fails without a state.
+    terraform | tofu)
+        case $2.${3:-} in
+            apply.*) echo "$1 ${4:-}" >"$cluster/terraform" ;;
+            output.-json) [ -e "$cluster/terraform" ] ;;
+        esac
+        ;;
 esac

@@ -48,7 +48,7 @@ describe.each(providers)('cloud/%s', (provider) => {
     const text = mainTf(cloudDesign(provider), provider);
     const named = addresses.map((address, at) =>
       provider === 'gcp'
-        ? `for key in ["master-${at + 1}"] : var.instances[key]`
+        ? `{ "master-${at + 1}" = "master-${at + 1}" } : var.instances[key]`
         : `id   = "${address}"\n      port = 6443`,
     );
     for (const each of named) expect(text).toContain(each);
@@ -71,7 +71,7 @@ describe.each(providers)('cloud/%s', (provider) => {
     expect(english).toContain('## Run\n');
     expect(english).toContain('## Verify\n');
     expect(english).toContain('## Roll back\n');
-    expect(english).toContain('terraform destroy');
+    expect(english).toContain(`terraform -chdir=cloud/${provider} destroy`);
     expect(english).toContain('`api.example.internal`');
     expect(fileOf(cloudDesign(provider), path, 'zh')).toContain('## master 访问自己\n');
   });
@@ -143,8 +143,9 @@ const known = new RegExp(
     String.raw`type += object\(\{ (?:[A-Za-z][\w-]* = string(?:, )?)* ?\}\)`,
     String.raw`for_each += toset\([\w.(),\[\]"/ ]+\)`,
     String.raw`source_ranges += concat\([\w.(),\[\]"/ ]+\)`,
+    String.raw`${word} += distinct\(concat\(var\.client_cidrs, var\.operator_cidrs\)\)`,
     String.raw`count += var\.route53_zone_id == "" \? 0 : 1`,
-    String.raw`instances += \[for key in \[[\w", -]*\] : var\.instances\[key\](?: if contains\(var\.joined, key\))?\]`,
+    String.raw`instances += \[for name, key in \{ (?:"[\w.-]+" = "[\w-]+"(?:, )?)* \} : var\.instances\[key\] if !contains\(var\.joining, name\)\]`,
   ].join('|')})$`,
   'u',
 );
@@ -219,18 +220,16 @@ describe('AWS', () => {
 });
 
 describe('Google Cloud', () => {
-  it('adds masters only after they joined', () => {
-    const text = mainTf(cloudDesign('gcp'), 'gcp');
-    expect(blockBody(text, 'variable "joined"')).toContain('default = ["master-1"]');
-    expect(fileOf(cloudDesign('gcp'), 'RUNBOOK.md')).toContain('`joined`');
-    // An internet-facing load balancer needs `joined` too, because Google's guest agent also routes
-    // its address to the target itself.
-    const external = cloudDesign('gcp', { scheme: 'internet-facing' });
-    expect(blockBody(mainTf(external, 'gcp'), 'variable "joined"')).toContain(
-      'default = ["master-1"]',
-    );
-    expect(fileOf(external, 'RUNBOOK.md')).toContain('`joined`');
-  });
+  // An internet-facing load balancer needs `joining` too, because Google's guest agent also routes
+  // its address to the target itself.
+  it.each(['internal', 'internet-facing'] as const)(
+    'leaves out only joining masters: %s',
+    (scheme) => {
+      const design = cloudDesign('gcp', { scheme });
+      expect(blockBody(mainTf(design, 'gcp'), 'variable "joining"')).toContain('default = []');
+      expect(fileOf(design, 'RUNBOOK.md')).toContain(`apply -var 'joining=["master-2"]'`);
+    },
+  );
 
   it('has one group a zone', () => {
     const text = mainTf(cloudDesign('gcp'), 'gcp');
@@ -270,7 +269,7 @@ describe('a master that connects to itself', () => {
     ['tencent', {}, 'The design does not handle this'],
     ['aws', {}, 'turns `preserve_client_ip` off'],
     ['aws', { targetType: 'instance' }, 'turns `preserve_client_ip` off'],
-    ['gcp', {}, '`joined` contains only the first master'],
+    ['gcp', {}, 'leave a master out with `-var joining=…`'],
     ['alibaba', {}, 'Test this on a master'],
   ] as const)('of %s with %j is explained in the README', (provider, patch, words) => {
     expect(fileOf(cloudDesign(provider, patch), `cloud/${provider}/README.md`)).toContain(words);

@@ -1,3 +1,4 @@
+import { endpointCompletionSteps } from '../inventories/front-steps.ts';
 import {
   hasInventory,
   type DistributionId,
@@ -24,7 +25,7 @@ const texts = localizedTexts({
     'kubectl should list every node. Errors are normal while the nodes start, and the command tries again.',
   labelled:
     'kubectl should list each node that gets a new label. If the design has no zones or regions, there is nothing to label.',
-  otherLabel: 'If a node keeps another label, the script tells you what to check.',
+  otherLabel: 'If a node keeps another label or gets none, the script says what to do.',
   needsKubectl: 'You need kubectl on your computer.',
   noPod: 'If a pod of CoreDNS does not start, {describe} shows why.',
   checkTitle: 'Check the result',
@@ -78,6 +79,7 @@ export function postInstallReadmeSteps(
   const [waitText, wait, labelText, label, spreadText, spread] = run;
   const [, , compare] = check;
   return [
+    ...endpointCompletionSteps(nodes),
     ...(hasInventory(id) ? [] : installPluginSteps(id, nodes, shell)),
     {
       title: closingTexts.spreadTitle,

@@ -1,3 +1,5 @@
+import { cloudBalancersOf } from '../cloud/cloud-site.ts';
+import { operatorNetworkAdvice } from '../cloud/provider-steps.ts';
 import { sh } from '../../format/shell.ts';
 import { fileAt } from '../files.ts';
 import { printKubeconfigCommand } from '../kubernetes/company-ca.ts';
@@ -121,6 +123,9 @@ export const kubeconfigStep: MakeStep = (context, written) => {
       stepReminder({
         en: 'Keep the file `kubeconfig` secret, because it gives full access to the cluster.',
       }),
+      ...cloudBalancersOf(context)
+        .flatMap((each) => operatorNetworkAdvice(each, 'later'))
+        .map(({ text, data }) => stepReminder(text, data)),
       stepText(
         {
           en: 'Use it on a machine that reaches {host}: `kubectl --kubeconfig kubeconfig get nodes`.',

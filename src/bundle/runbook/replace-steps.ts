@@ -1,3 +1,4 @@
+import { aroundReplacement } from '../cloud/provider-steps.ts';
 import { votersOf } from '../../design/graph/topology-index.ts';
 import type { VipEndpoint } from '../../design/model/topology.ts';
 import { postInstallSteps, kubeadmAccess } from '../closing/closing-steps.ts';
@@ -116,7 +117,7 @@ export const replaceMasterStep: MakeStep = (context, written) => {
       ...replacementHostItems(lost),
       ...installPackagesItems(context, [lost]),
       ...copyVrrpPassword(vipsOn(context, lost), lost, through),
-      ...join.run,
+      ...aroundReplacement(context, lost, join.run),
       ...closing.run,
     ],
     check: [stepCommands(allApiServersReady([lost], port)), ...join.check, ...closing.check],

@@ -2,14 +2,13 @@ import { expect, it } from 'vitest';
 import { withAddressesByName, planWithTexts } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
-it.each(['aws', 'other'] as const)('keeps the targets of a load balancer of %s', (provider) => {
+it('keeps the targets of a load balancer without Terraform files', () => {
   const design = (masters: number) =>
-    withAddressesByName(topology().stacked(masters).cloudLoadBalancer(provider).build());
+    withAddressesByName(topology().stacked(masters).cloudLoadBalancer('other').build());
   const [add] = planWithTexts(design(3), design(5)).steps('add-master');
   expect(add?.run).toMatch(
     /join\.sh.*\n.*install\.sh\nAdd the new master to the targets of .*“cloud”/,
   );
-  expect(add?.run.includes('`files-1/cloud/`')).toBe(provider === 'aws');
   const [remove] = planWithTexts(design(5), design(3)).steps('remove-master');
   expect(remove?.run).toMatch(/kubeadm reset[^]*Then delete the master from the targets/);
 });

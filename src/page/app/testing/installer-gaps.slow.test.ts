@@ -46,6 +46,7 @@ const designs: Readonly<Record<GapId, Topology>> = {
   externalEtcd: designFor('k0s', empty().controlPlanes(3).externalEtcd(3).kubeVip(vip)),
   evenEtcd: designFor('kubespray', nodes(4).kubeVip(vip)),
   ipv6Host: inIpv6(designFor('kubeasz', nodes().nodeProxy())),
+  guestAgent: designFor('talos', nodes().cloudLoadBalancer('gcp', { address: '' })),
   ipInIp: designFor('kubeasz', nodes().nodeProxy().cluster({ environment: 'azure' })),
 };
 
