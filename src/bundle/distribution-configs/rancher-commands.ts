@@ -33,7 +33,7 @@ export function printRancherKubeconfig(id: RancherId, nodes: ClusterNodes): stri
  * `path`.
  */
 export function installUploadedFile(path: string, source = path): string {
-  return `install -D -m 600 $host${source} ${path}`;
+  return `mkdir -p ${path.slice(0, path.lastIndexOf('/'))} && install -m 600 $host${source} ${path}`;
 }
 
 /** Returns the commands that give nodes their files and tokens. No token is part of a command line. */

@@ -294,7 +294,7 @@ members() {
 names() {
     text=$(sed -E 's/#.*//; /^[[:space:]]*(127\.|::1|f[ef]0|$)/d' "$root/etc/hosts" 2>/dev/null | while read -r line; do
         for name in $(printf '%s\n' "$line" | tr -s ' \t' '\n' | sed 1d); do
-            case $all in *"$name"*) printf '%s\n' "$line"; break ;; esac
+            case $all in (*"$name"*) printf '%s\n' "$line"; break ;; esac
         done
     done)
     [ -z "$text" ] || send /etc/hosts "127.0.0.1 localhost$nl$text"
