@@ -165,6 +165,26 @@ ON_ONLY=master-1 sh ${unpacked.folder}/checks/hosts.sh; ls /var/lib`);
     expect(said).toEqual([true, false]);
   });
 
+  it.each([
+    ['openEuler', { containerdSource: 'https://mirror.example.com/docker' }],
+    ['kylin', { packageSource: 'https://mirror.example.com/kubernetes' }],
+  ])('ask for an installed containerd on %s, and accept it', async (system, sources) => {
+    const design = topology()
+      .cluster({ kubernetesVersion: '1.36.2', ...sources })
+      .stacked(1);
+    const other = unpackBundle(design.build());
+    const { stdout } = await inNetns(`${operator}
+echo 'ID="${system}"' >/run/os-release; mount --bind /run/os-release /etc/os-release
+echo 'echo 1.6.22' >/run/bin/dnf; chmod +x /run/bin/dnf
+sh ${other.folder}/checks/hosts.sh || echo ---
+echo 'echo containerd v2.2.0' >/run/bin/containerd
+sh ${other.folder}/checks/hosts.sh && echo passed`);
+    other.remove();
+    expect(stdout).toMatch(
+      /^master-1: ready\nmaster-1: .*no containerd 2\.2\.0.*: install containerd yourself.*\n---\n.*ready\npassed\n$/,
+    );
+  });
+
   it('say which hosts do not reach the image registry', async () => {
     const reaching = unpackBundle(
       topology().cluster({ imageRegistry: 'localhost:5000/k8s' }).stacked(2).build(),
@@ -190,6 +210,7 @@ sh ${reaching.folder}/checks/hosts.sh || echo failed
       /\nmaster-1: cannot reach https:\/\/localhost:5000\/v2\/: curl: .*certificate/,
     );
     expect(untrusted).toMatch(/\nmaster-2: cannot reach [\s\S]*\nfailed\n$/);
+    expect(untrusted).toContain('enter mirrors or an HTTP proxy');
   });
 
   it('install containerd and Kubernetes in the version of the design', async () => {

@@ -38,7 +38,7 @@ const checkFunctions: Readonly<Record<string, readonly string[]>> = {
     'else',
     '    return 0',
     'fi',
-    'said=$("$@" 2>&1) || wrong "cannot read its own $manager sources: $(echo "$said" | head -n 1)"',
+    'said=$("$@" 2>&1) || unreachable "cannot read its own $manager sources: $(echo "$said" | head -n 1)"',
   ],
   reach_packages: [
     'case $manager in',
@@ -72,8 +72,9 @@ function downloadCheckScript(context: ExportContext): string {
     ],
     [
       ...exportVariables(proxyVariables(index, site)),
-      'failed=0',
+      'failed=0 offline=0',
       'wrong() { echo "$*"; failed=1; }',
+      'unreachable() { wrong "$@"; offline=1; }',
       'work=$(mktemp -d)',
       'trap \'rm -rf "$work"\' EXIT',
       'chmod 755 "$work"',
@@ -90,7 +91,7 @@ function downloadCheckScript(context: ExportContext): string {
       '        case $1$said in -L*"  40"[134]" "* | *"No system certificates"*) return 0 ;; esac',
       '        said=$(echo "$said" | sed -n "s/^E: //p")',
       '    fi',
-      '    wrong "cannot reach $2: $(echo "$said" | head -n 1)"',
+      '    unreachable "cannot reach $2: $(echo "$said" | head -n 1)"',
       '}',
       ...Object.entries(checkFunctions)
         .filter(([name]) => checks.some((line) => line.includes(name)))
@@ -99,7 +100,7 @@ function downloadCheckScript(context: ExportContext): string {
       '{',
       ...[...new Set(checks)].map((line) => `    ${line}`),
       '} </dev/null',
-      '[ "$failed" = 0 ] || echo "if this host has no way to the Internet, enter mirrors or an HTTP proxy in the design"',
+      '[ "$offline" = 0 ] || echo "if this host has no way to the Internet, enter mirrors or an HTTP proxy in the design"',
       'exit "$failed"',
     ],
   );

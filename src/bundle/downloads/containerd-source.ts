@@ -23,19 +23,18 @@ export function detectContainerdLines(cluster: Cluster): string[] {
     'elif command -v dnf >/dev/null; then',
     '    manager=dnf',
     'fi',
-    ...(source === undefined
-      ? []
-      : [
-          ...shellComments(
-            'Docker has no packages for the systems of the clouds, such as Amazon Linux.',
-          ),
-          assignment('docker_source', source),
-          'case $ID in',
-          '    debian | ubuntu | rhel | fedora) docker=$docker_source/$ID ;;',
-          '    centos | rocky | almalinux | ol) docker=$docker_source/centos ;;',
-          'esac',
-        ]),
-    `no_containerd="the $manager sources of this host have no containerd $oldest_containerd or later: ${advice}"`,
+    ...shellComments(
+      'Docker has no packages for other systems, such as openEuler, Kylin or Amazon Linux.',
+    ),
+    assignment('advice', advice),
+    'case $ID in',
+    '    debian | ubuntu | rhel | fedora) docker_folder=$ID ;;',
+    '    centos | rocky | almalinux | ol) docker_folder=centos ;;',
+    `    *) docker_folder='' advice="install containerd yourself, with runc and its systemd unit, because Docker has no package for $ID" ;;`,
+    'esac',
+    assignment('docker_source', source ?? ''),
+    '[ -z "$docker_source" ] || [ -z "$docker_folder" ] || docker=$docker_source/$docker_folder',
+    'no_containerd="the $manager sources of this host have no containerd $oldest_containerd or later: $advice"',
     ...shellComments('Whether the first version in the input is new enough for containerd.'),
     'is_new() {',
     '    found=$(grep -Eo "[0-9]+[.][0-9]+[.][0-9]+" | head -n 1)',
