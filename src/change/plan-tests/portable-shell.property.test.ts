@@ -31,7 +31,8 @@ function substitutionAt(text: string, start: number): string {
     else if (character === '(' && (closer === ')' || text[at - 1] === '$')) closers.push(')');
     else if (closer === ')' && `'"`.includes(character)) closers.push(character);
   }
-  return code;
+  // A `$(` without an end is part of a quoted text.
+  return closers.length === 0 ? code : '';
 }
 
 /**
@@ -72,7 +73,12 @@ it.each([
 
 /** Reads whole files, and so also their here-documents and the blocks of Markdown. */
 const faultsOfFiles = (files: readonly BundleFile[]): string[] =>
-  files.flatMap(({ path, content }) => faultsIn(content).map((fault) => `${path}: ${fault}`));
+  files.flatMap(({ path, content }) =>
+    content
+      .split('```')
+      .flatMap(faultsIn)
+      .map((fault) => `${path}: ${fault}`),
+  );
 
 const bothDownloads = (design: Topology): BundleFile[] =>
   (['installer', 'configs'] as const).flatMap(
