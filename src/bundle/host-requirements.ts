@@ -14,7 +14,8 @@ const mostClockSeconds = 300;
 /**
  * Shell checks of the host requirements that the installation cannot provide. Each calls `wrong`
  * with the cause and its remedy, or `warn` if the installation works anyway. `checks/hosts.sh` runs
- * them in this order, and install.sh repeats those that verify that it is on the right host.
+ * them in this order, and install.sh repeats those that verify that it is on the right host. The
+ * README of “Config files” lists them, in the words of `describe-host-needs.ts`.
  */
 export const hostNeeds = {
   name: [

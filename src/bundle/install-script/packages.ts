@@ -128,5 +128,7 @@ export const packageFunctions: readonly string[] = [
   ]),
 ];
 
+export const rpmPackageOf = (name: ProgramName): string => programs[name].rpm;
+
 export const installMissingCommand = (...names: readonly ProgramName[]): string =>
   command('install_missing', ...names);
