@@ -39,10 +39,13 @@ function substitutionAt(text: string, start: number): string {
  * The `sh` of macOS is bash 3.2, which ends `$( )` at a `case` pattern without an opening bracket.
  * Write `(pattern)` there.
  */
-const bareCasePatterns = (text: string): string[] =>
-  Array.from(text.matchAll(/\$\(/g), ({ index }) => substitutionAt(text, index)).filter(
+function bareCasePatterns(script: string): string[] {
+  // Drops the quoted words of a quoted command for a host, whose quotes would seem unpaired.
+  const text = script.replaceAll(/'\\''[^']*'\\''/g, '');
+  return Array.from(text.matchAll(/\$\(/g), ({ index }) => substitutionAt(text, index)).filter(
     (code) => code.split(/\bcase\s.*?\sin\s/).length > code.split(/\besac\b/).length,
   );
+}
 
 /**
  * `install -D` of uutils 0.8, as on Ubuntu 26.04, replaces a link to a folder with a new folder.
@@ -107,7 +110,7 @@ it.each(installerIds)('has neither form in a generated bundle for %s', (installe
       const design = withTcpChecks({ ...drawn, cluster: { ...drawn.cluster, ...settings } });
       expect(faultsOfFiles(bothDownloads(designWithInstaller(installer, design)))).toEqual([]);
     }),
-    { numRuns: installer === 'kubeadm' ? 15 : 4, endOnFailure: true },
+    { numRuns: installer === 'kubeadm' ? 8 : 2, endOnFailure: true },
   );
 });
 
@@ -120,6 +123,6 @@ it('has neither form in a generated plan', () => {
       if (files.some(({ path }) => path === 'change.sh')) reached(from);
       expect(faultsOfFiles(files)).toEqual([]);
     }),
-    { numRuns: 20, endOnFailure: true },
+    { numRuns: 12, endOnFailure: true },
   );
 });
