@@ -1,6 +1,14 @@
+import { ipFamily } from '../../design/model/network/ip.ts';
 import { componentKinds, type ComponentKind } from '../../design/model/topology.ts';
 import { diagramClasses } from '../../picture/mermaid/classes.ts';
-import { guideIds, guidePrefix, kindWords } from '../../picture/mermaid/words.ts';
+import { locationsInTitle } from '../../picture/mermaid/title.ts';
+import {
+  guideIds,
+  guidePrefix,
+  kindWords,
+  roleInHostName,
+  titleShapeId,
+} from '../../picture/mermaid/words.ts';
 import {
   withoutVertices,
   type Flowchart,
@@ -13,7 +21,7 @@ import { extractLocationLines, parseLocationLine } from './flowchart-places.ts';
 import { LayerHosts, readFootnote } from './layers/shapes.ts';
 import { layerPatterns } from './layers/words.ts';
 import { domainOfTitle, firstLine } from './roles.ts';
-import { domainOfId, rolesInHostLabel } from './view-habits.ts';
+import { domainOfId, parseWorkerCount, rolesInHostLabel } from './view-habits.ts';
 
 const isGuide = (id: string): boolean => id.startsWith(guidePrefix);
 
@@ -39,21 +47,31 @@ export function withGuidesApart(drawn: Flowchart, linked: readonly string[]): Fl
   const cards = guides.filter(({ label }) => roleOfCard(label) !== undefined);
   const boxes = subgraphs.filter(({ id }) => isGuide(id));
   const rest = withoutVertices(drawn, new Set([...guides, ...bare, ...boxes].map(({ id }) => id)));
+  const omitsRoles = !boxes.some(({ id, title }) => id === guideIds.path && title === '');
+  const site = guides.find(({ id }) => id === guideIds.site);
+  const heading = vertices.find(({ id }) => id === titleShapeId)?.label ?? '';
+  const around = (site?.label.split('\n') ?? (omitsRoles ? locationsInTitle(heading) : []))
+    .slice(0, 12)
+    .flatMap((line) => parseLocationLine(line) ?? []);
   const margin = [
+    // These locations compare the same in the title and, without a title, in their own shape.
+    JSON.stringify(around),
     ...guides
-      .filter((each) => !cards.includes(each) && !bare.includes(each))
+      .filter(
+        (each) => !cards.includes(each) && !bare.includes(each) && !(omitsRoles && each === site),
+      )
       .map(({ label }) => label),
     ...boxes.map(({ title }) => title),
     ...edges.filter((each) => !rest.edges.includes(each)).map((each) => JSON.stringify(each)),
   ];
-  const site = guides.find(({ id }) => id === guideIds.site)?.label ?? '';
   return {
     ...rest,
     subgraphs: rest.subgraphs.filter(({ id }) => !isGuide(id)),
     guides: {
       margin: margin.filter(Boolean).toSorted(),
+      omitsRoles,
       cards: cards.map(({ id, label }) => ({ label, box: boxOf.get(id) })),
-      around: site.split('\n', 12).flatMap((line) => parseLocationLine(line) ?? []),
+      around,
     },
   };
 }
@@ -69,10 +87,10 @@ const hostOfCard = (label: string): string =>
 
 /**
  * The further roles of a host that was typed into a column: those of its cards. A master also gets
- * etcd if each master of the `earlier` diagram has that card.
+ * etcd if each master of the `earlier` diagram has it.
  */
 export function furtherRolesOf(
-  label: string,
+  shape: HostShape,
   edited: Flowchart,
   earlier: Flowchart,
 ): ComponentKind[] {
@@ -80,14 +98,36 @@ export function furtherRolesOf(
     (guides?.cards ?? [])
       .filter((card) => hostOfCard(card.label) === firstLine(host))
       .flatMap((card) => roleOfCard(card.label) ?? []);
-  const isMaster = (host: string) => ownRolesOf(host).includes('control-plane');
-  const masters = earlier.vertices.filter((each) => isMaster(each.label));
-  const isStacked =
-    masters.length > 0 && masters.every((each) => onCards(each.label, earlier).includes('etcd'));
-  return [...onCards(label, edited), ...(isStacked && isMaster(label) ? (['etcd'] as const) : [])];
+  const masters = (earlier.guides ? earlier.vertices : [])
+    .map((each) => [...ownRolesOf(each, earlier), ...onCards(each.label, earlier)])
+    .filter(([first]) => first === 'control-plane');
+  const isStacked = masters.length > 0 && masters.every((roles) => roles.includes('etcd'));
+  const isMaster = ownRolesOf(shape, edited).includes('control-plane');
+  return [...onCards(shape.label, edited), ...(isStacked && isMaster ? (['etcd'] as const) : [])];
 }
 
-const ownRolesOf = (label: string) => rolesInHostLabel(label.split('\n', 2).join('\n'));
+type HostShape = Pick<FlowchartVertex, 'label' | 'classes'>;
+
+const listedRolesOf = (label: string) => rolesInHostLabel(label.split('\n', 2).join('\n'));
+
+function ownRolesOf(shape: HostShape, flowchart: Flowchart): readonly ComponentKind[] {
+  const omitted = omittedRoleOf(shape, flowchart);
+  return omitted ? [omitted] : listedRolesOf(shape.label);
+}
+
+/** The role of a host in a column whose label lists none: that of its class, or else of its name. */
+export function omittedRoleOf(
+  { label, classes }: HostShape,
+  { guides }: Flowchart,
+): ComponentKind | undefined {
+  const [name = '', ...lines] = label.split('\n');
+  // Any other line belongs to an appliance, or was typed.
+  const isPlain = lines.every((line) => ipFamily(line) ?? parseLocationLine(line));
+  if (!guides?.omitsRoles || !isPlain || parseWorkerCount(name) !== undefined) return undefined;
+  return classes.length === 0
+    ? roleInHostName(name)
+    : componentKinds.find((kind) => classes.includes(diagramClasses[kind].name));
+}
 
 function hostsOf({ vertices }: Flowchart, earlier: Flowchart): LayerHosts {
   const asLayer = (shapes: readonly FlowchartVertex[]) => [{ kind: 'empty' as const, shapes }];
@@ -134,7 +174,7 @@ export function withFactsOfGuides(flowchart: Flowchart): Flowchart {
   const { rest, places } = extractLocationLines(flowchart);
   const vertices = flowchart.vertices.map((vertex, at): FlowchartVertex => {
     const { label } = rest.vertices[at] ?? vertex;
-    const own = ownRolesOf(label);
+    const own = ownRolesOf({ ...vertex, label }, flowchart);
     const facts = { places: places.get(vertex.id) ?? [], settings: {} };
     if (own.length === 0 && vertex.classes.includes(diagramClasses.host.name))
       return { ...vertex, label, stated: { ...facts, roles: ['worker'], hasNoRole: true } };
@@ -143,7 +183,10 @@ export function withFactsOfGuides(flowchart: Flowchart): Flowchart {
     const more = cards.flatMap(({ role, host }) => (role && host === name ? role : []));
     return {
       ...vertex,
-      label: [firstLine(label), ...label.split('\n').slice(2)].join('\n'),
+      label: label
+        .split('\n')
+        .toSpliced(1, listedRolesOf(label).length > 0 ? 1 : 0)
+        .join('\n'),
       stated: { ...facts, roles: [...new Set([...own, ...more])] },
     };
   });

@@ -11,8 +11,8 @@ import { flattenLayers } from '../mermaid/layers/flatten-layers.ts';
 import { layerPatterns } from '../mermaid/layers/words.ts';
 import { oneLine } from '../mermaid/label-readings.ts';
 import { firstLine } from '../mermaid/roles.ts';
-import { furtherRolesOf } from '../mermaid/zone-columns.ts';
-import { indexFlowchart, compareCharts } from './comparison.ts';
+import { furtherRolesOf, omittedRoleOf } from '../mermaid/zone-columns.ts';
+import { indexFlowchart, compareCharts, type TextShape } from './comparison.ts';
 import { planWorkerCountEdit } from './counts.ts';
 import { planApplianceEdits } from './device-edits.ts';
 import { planEdgeEdits } from './edges.ts';
@@ -75,8 +75,9 @@ export function reconcileTextEdits(
   const added = new Set(comparison.added.map(({ id }) => id));
   const places = { plan, old, edited, comparison, oldShapes: known.shapes, shapes };
 
-  const furtherRoles = (label: string) => furtherRolesOf(label, text, known.flowchart);
-  const newShapes = { furtherRoles, plan, view, edited, added, shapes, made };
+  const furtherRoles = (shape: TextShape) => furtherRolesOf(shape, text, known.flowchart);
+  const omittedRole = (shape: TextShape) => omittedRoleOf(shape, text);
+  const newShapes = { furtherRoles, omittedRole, plan, view, edited, added, shapes, made };
   planNewLocations(plan, oldPlain, editedPlain);
   planNewShapes(newShapes);
   planNewLayerShapes(newShapes);

@@ -4,16 +4,19 @@ import { labelWidthOf, widestRow } from '../rows.ts';
 
 type Cell = readonly MermaidVertex[];
 /** One cell for each column. The first column is the request path. */
-type Row = readonly Cell[];
+export type Row = readonly Cell[];
 
 /** The width in pixels of a table that cannot wrap further. On GitHub, its text still has 10 px. */
 const widestTable = 1_300;
 
-/** Breaks the rows until the table fits on a page. Undefined if one shape in each cell is too wide. */
-export function wrappedToFit(rows: readonly Row[]): readonly Row[] | undefined {
+/**
+ * Breaks the rows until the table fits on a page. Undefined if one shape in each cell is too wide.
+ * @param limit `page` does not accept a table that is a little wider
+ */
+export function wrappedToFit(rows: readonly Row[], limit?: 'page'): readonly Row[] | undefined {
   for (const most of [3, 2, 1]) {
     const table = rows.flatMap((row) => wrappedRow(row, most));
-    if (tableWidthOf(table) <= (most === 1 ? widestTable : widestRow)) return table;
+    if (tableWidthOf(table) <= (most === 1 && !limit ? widestTable : widestRow)) return table;
   }
   return undefined;
 }
@@ -38,16 +41,29 @@ function tableWidthOf(rows: readonly Row[]): number {
 /**
  * The cells of column `at`, with a `gap` in each empty one, and labels padded to the height of their
  * row. Mermaid lays out each box alone, so rows are level only if each box fills them alike.
+ * @param hasOneStep whether the path has only one shape. Mermaid centres the boxes, so that shape is
+ * level with its row even if it is taller
  */
-export function filledColumn(rows: readonly Row[], at: number, gap: () => MermaidVertex): Cell[] {
-  const linesOf = ({ label = '' }: MermaidVertex) => label.split('\n');
+export function filledColumn(
+  rows: readonly Row[],
+  at: number,
+  gap: () => MermaidVertex,
+  hasOneStep: boolean,
+): Cell[] {
   return rows.map((row) => {
-    const length = Math.max(...row.flat().map((each) => linesOf(each).length));
+    const length = lineCountOf(row.slice(hasOneStep && at > 0 ? 1 : 0));
     return (row[at]?.length ? row[at] : [gap()]).map((each) => ({
       ...each,
       label: Array.from({ length }, (_, n) => linesOf(each)[n] || blankLine).join('\n'),
     }));
   });
+}
+
+const linesOf = ({ label = '' }: MermaidVertex) => label.split('\n');
+
+/** The number of lines in the tallest shape of `cells`. */
+export function lineCountOf(cells: Row): number {
+  return Math.max(...cells.flat().map((each) => linesOf(each).length));
 }
 
 /** Chains of ids that put each cell below the one before it, except where `hasArrow` already does. */
