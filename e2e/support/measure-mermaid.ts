@@ -107,7 +107,8 @@ export function measureMermaid(
           const linear = value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
           return sum + linear * [0.2126, 0.7152, 0.0722][at]!;
         }, 0.05);
-      const contrasts = all('.node:not(.gap), .cluster:not(.gap)').map((shape) => {
+      // The frame of the request path has no fill, so the site decides the contrast of its title.
+      const contrasts = all('.node:not(.gap), .cluster:not(.route)').map((shape) => {
         const label = shape.querySelector('text, span.nodeLabel')!;
         const style = getComputedStyle(label);
         const ink = luminance(label instanceof SVGElement ? style.fill : style.webkitTextFillColor);

@@ -36,18 +36,21 @@ test('a site draws the views without lines through boxes, in order and readable'
       expect(drawn.width, text).toBeLessThanOrEqual(widest);
       expect(drawn.contrast, text).toBeGreaterThanOrEqual(4.5);
       if (text.includes(guideIds.path)) {
-        // Each step of the request path is left of the columns, and level with the first row of its layer.
-        const steps = [...text.matchAll(new RegExp(`^ +(${guidePrefix}[\\w-]+).*:::plain$`, 'gm'))];
-        const rows = ['balancer', 'master', 'dbclass']
-          .map((name) =>
-            [...text.matchAll(new RegExp(`^ +([\\w-]+).*:::${name}$`, 'gm'))].map(
-              ([, id]) => drawn.centres[id!]!,
-            ),
-          )
-          .filter(({ length }) => length > 0);
-        expect(steps, text).toHaveLength(rows.length);
-        for (const [n, row] of rows.entries()) {
-          const step = drawn.centres[steps[n]![1]!]!;
+        // Each step of the request path is left of the columns, and level with the first host in its colours.
+        const boxes = [
+          ...text.matchAll(/^ +([\w-]+).*:::(balancer|master|stacked|dbclass)$/gm),
+        ].map(([, id, look]) => ({
+          isStep: id!.startsWith(guidePrefix),
+          look,
+          ...drawn.centres[id!]!,
+        }));
+        const steps = boxes.filter(({ isStep }) => isStep);
+        const hosts = boxes.filter(({ isStep }) => !isStep);
+        expect(new Set(steps.map(({ look }) => look)), text).toEqual(
+          new Set(hosts.map(({ look }) => look)),
+        );
+        for (const step of steps) {
+          const row = hosts.filter(({ look }) => look === step.look);
           expect(step.x, text).toBeLessThan(Math.min(...row.map(({ x }) => x)));
           expect(Math.abs(step.y - Math.min(...row.map(({ y }) => y))), text).toBeLessThan(5);
         }

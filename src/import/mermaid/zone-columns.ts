@@ -106,7 +106,7 @@ export function furtherRolesOf(
   return [...onCards(shape.label, edited), ...(isStacked && isMaster ? (['etcd'] as const) : [])];
 }
 
-type HostShape = Pick<FlowchartVertex, 'label' | 'classes'>;
+type HostShape = Pick<FlowchartVertex, 'label' | 'classes'> & { readonly shape: string };
 
 const listedRolesOf = (label: string) => rolesInHostLabel(label.split('\n', 2).join('\n'));
 
@@ -117,12 +117,13 @@ function ownRolesOf(shape: HostShape, flowchart: Flowchart): readonly ComponentK
 
 /** The role of a host in a column whose label lists none: that of its class, or else of its name. */
 export function omittedRoleOf(
-  { label, classes }: HostShape,
+  { label, classes, shape }: HostShape,
   { guides }: Flowchart,
 ): ComponentKind | undefined {
   const [name = '', ...lines] = label.split('\n');
-  // Any other line belongs to an appliance, or was typed.
-  const isPlain = lines.every((line) => ipFamily(line) ?? parseLocationLine(line));
+  // Any other shape was typed, and any other line was typed or belongs to an appliance.
+  const isPlain =
+    shape === 'round' && lines.every((line) => ipFamily(line) ?? parseLocationLine(line));
   if (!guides?.omitsRoles || !isPlain || parseWorkerCount(name) !== undefined) return undefined;
   return classes.length === 0
     ? roleInHostName(name)

@@ -75,8 +75,9 @@ export function reconcileTextEdits(
   const added = new Set(comparison.added.map(({ id }) => id));
   const places = { plan, old, edited, comparison, oldShapes: known.shapes, shapes };
 
-  const furtherRoles = (shape: TextShape) => furtherRolesOf(shape, text, known.flowchart);
-  const omittedRole = (shape: TextShape) => omittedRoleOf(shape, text);
+  const asVertex = ({ label, classes, form }: TextShape) => ({ label, classes, shape: form });
+  const furtherRoles = (shape: TextShape) => furtherRolesOf(asVertex(shape), text, known.flowchart);
+  const omittedRole = (shape: TextShape) => omittedRoleOf(asVertex(shape), text);
   const newShapes = { furtherRoles, omittedRole, plan, view, edited, added, shapes, made };
   planNewLocations(plan, oldPlain, editedPlain);
   planNewShapes(newShapes);
