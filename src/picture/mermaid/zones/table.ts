@@ -4,7 +4,7 @@ import { labelWidthOf, widestRow } from '../rows.ts';
 
 type Cell = readonly MermaidVertex[];
 /** One cell for each column. The first column is the request path. */
-export type Row = readonly Cell[];
+export type CellRow = readonly Cell[];
 
 /** The width in pixels of a table that cannot wrap further. On GitHub, its text still has 10 px. */
 const widestTable = 1_300;
@@ -13,7 +13,10 @@ const widestTable = 1_300;
  * Breaks the rows until the table fits on a page. Undefined if one shape in each cell is too wide.
  * @param limit `page` does not accept a table that is a little wider
  */
-export function wrappedToFit(rows: readonly Row[], limit?: 'page'): readonly Row[] | undefined {
+export function wrappedToFit(
+  rows: readonly CellRow[],
+  limit?: 'page',
+): readonly CellRow[] | undefined {
   for (const most of [3, 2, 1]) {
     const table = rows.flatMap((row) => wrappedRow(row, most));
     if (tableWidthOf(table) <= (most === 1 && !limit ? widestTable : widestRow)) return table;
@@ -21,7 +24,7 @@ export function wrappedToFit(rows: readonly Row[], limit?: 'page'): readonly Row
   return undefined;
 }
 
-function wrappedRow(row: Row, most: number): Row[] {
+function wrappedRow(row: CellRow, most: number): CellRow[] {
   const longest = Math.max(...row.map((cell) => cell.length));
   const length = Math.ceil(longest / most);
   // Four shapes become two and two, which is narrower than three and one.
@@ -29,7 +32,7 @@ function wrappedRow(row: Row, most: number): Row[] {
   return Array.from({ length }, (_, n) => row.map((cell) => cell.slice(n * size, (n + 1) * size)));
 }
 
-function tableWidthOf(rows: readonly Row[]): number {
+function tableWidthOf(rows: readonly CellRow[]): number {
   const widthOf = (cell: Cell = []) =>
     cell.reduce((sum, { label = '' }) => sum + labelWidthOf(label) + 20, 55);
   return (rows[0] ?? []).reduce(
@@ -45,7 +48,7 @@ function tableWidthOf(rows: readonly Row[]): number {
  * level with its row even if it is taller
  */
 export function filledColumn(
-  rows: readonly Row[],
+  rows: readonly CellRow[],
   at: number,
   gap: () => MermaidVertex,
   hasOneStep: boolean,
@@ -62,7 +65,7 @@ export function filledColumn(
 const linesOf = ({ label = '' }: MermaidVertex) => label.split('\n');
 
 /** The number of lines in the tallest shape of `cells`. */
-export function lineCountOf(cells: Row): number {
+export function lineCountOf(cells: CellRow): number {
   return Math.max(...cells.flat().map((each) => linesOf(each).length));
 }
 
