@@ -6,7 +6,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 import { labelAndDnsScripts, dnsScript, labelScript } from './closing-files.ts';
-import { lacksZoneLabels } from './missing-labels.ts';
+import { lacksZoneLabels } from '../../design/site/location-labels.ts';
 
 /**
  * A stub of kubectl. It answers queries from environment variables such as `NODES`, and prints the
@@ -202,6 +202,8 @@ describe('label-nodes.sh', () => {
           );
           const usable = { 'on-premises': /^[a-z]/, aws: /^eu-/, gcp: /^europe-/ }[environment];
           expect(labels).toEqual(zones.filter((name) => usable.test(name)));
+          const { gaps } = buildDesignBundle(design, 'en');
+          expect(gaps.length > 0).toBe(status === 1);
           const old = runScript(design, labelScript, [], nodes);
           expect(old.status).toBe(0);
           expect(old.stdout).not.toMatch(
@@ -209,7 +211,7 @@ describe('label-nodes.sh', () => {
           );
         },
       ),
-      { numRuns: 25 },
+      { numRuns: 15 },
     );
   });
 

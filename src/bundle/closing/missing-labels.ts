@@ -3,8 +3,7 @@ import { installerOf } from '../../design/model/control-plane/installer.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import {
   foreignLocations,
-  hasNodesInSeveralZones,
-  locationsLackingLabel,
+  lacksZoneLabels,
   unlabelledLocations,
 } from '../../design/site/location-labels.ts';
 import { joinSentences } from '../../report/blocks/inline.ts';
@@ -19,13 +18,6 @@ const texts = localizedTexts({
     'Under “Hosts”, enter the provider’s name as the node label of each location, or set its `nodeLabel`. Then export again. If running nodes have a label already, enter that one.',
   stops: '**Without zone labels, the installation of a new cluster stops.**',
 });
-
-/** Whether `label-nodes.sh` fails on a new cluster, because the nodes of a zone get no label. */
-export function lacksZoneLabels(index: TopologyIndex): boolean {
-  const { keepsForeignLabels } = installerOf(index.topology.cluster);
-  const lacking = keepsForeignLabels ? unlabelledLocations(index) : locationsLackingLabel(index);
-  return hasNodesInSeveralZones(index) && lacking.some(({ kind }) => kind === 'zone');
-}
 
 /** Says which zones and regions give their nodes no usable label, and where the user enters one. */
 export function missingLabelNotes(index: TopologyIndex): Message[] {

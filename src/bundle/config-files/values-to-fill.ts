@@ -1,5 +1,9 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { isInstallerAssumed } from '../../design/model/provenance/running-cluster.ts';
+import {
+  isInstallerAssumed,
+  isRunningCluster,
+} from '../../design/model/provenance/running-cluster.ts';
+import { lacksZoneLabels } from '../../design/site/location-labels.ts';
 import {
   gapsOfConfigFiles,
   unfilledValuesOf,
@@ -12,7 +16,11 @@ export function gapsOfDownload(
   index: TopologyIndex,
   download: BundleDownload,
 ): readonly OpenValue[] {
-  return download === 'configs' && hasTwoDownloads(index.topology) ? gapsOfConfigFiles(index) : [];
+  if (download === 'configs' && hasTwoDownloads(index.topology)) return gapsOfConfigFiles(index);
+  // Without zone labels, every installation of a new cluster stops.
+  return lacksZoneLabels(index) && !isRunningCluster(index.topology)
+    ? gapsOfConfigFiles(index).filter(({ what }) => what === 'node-label')
+    : [];
 }
 
 /** The blue values of Hosts: all that make `download` a draft, and an assumed installer. */

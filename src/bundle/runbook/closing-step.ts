@@ -1,9 +1,13 @@
 import { isCloud } from '../../design/model/network/environment.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { locationLabels, type LocationLabel } from '../../design/site/location-labels.ts';
+import {
+  lacksZoneLabels,
+  locationLabels,
+  type LocationLabel,
+} from '../../design/site/location-labels.ts';
 import { closingExporter } from '../closing/closing-files.ts';
 import { postInstallSteps, kubeadmAccess } from '../closing/closing-steps.ts';
-import { lacksZoneLabels, missingLabelNotes } from '../closing/missing-labels.ts';
+import { missingLabelNotes } from '../closing/missing-labels.ts';
 import type { ExportContext } from '../exporter.ts';
 import { failureHint, stepCommands, stepReminder, stepText, type StepItem } from '../shell/step.ts';
 import { firstMaster, type MakeStep } from './step.ts';

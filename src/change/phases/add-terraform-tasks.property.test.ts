@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { withAddressesByName } from '../../testing/planned.ts';
+import { planWithTexts, withAddressesByName } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import type { PlanItem } from '../change-plan.ts';
 import { checkedPlan } from '../checked-plan.ts';
@@ -32,7 +32,7 @@ function designOf({ provider, installer, masters, workerSubnet }: Wish): Topolog
     hosts: design.hosts.map((host) => (host.name === 'worker-1' ? { ...host, ...worker } : host)),
     network: {
       ...design.network,
-      hostSubnets: [{ cidr: '10.0.0.0/24' }, { cidr: `10.0.${workerSubnet}.0/24` }],
+      hostSubnets: [0, workerSubnet].map((at) => ({ cidr: `10.0.${at}.0/24`, stretched: false })),
     },
   };
 }
@@ -58,24 +58,56 @@ it('ships a main.tf that has the masters and admits the nodes after each step an
         clients: `10.0.${running.workerSubnet}.`,
       };
       for (const step of plan.steps) {
+        // A step begins with the tasks before its first own item, and ends with the others.
+        const start = step.run.findIndex((item) => namedFiles([item]).length === 0);
+        const [[early], [late]] = [
+          namedFiles(step.run.slice(0, start)),
+          namedFiles(step.run.slice(start)),
+        ];
         const before = applied;
-        const [file] = namedFiles(step.run);
-        const [, earlier] = namedFiles(step.undo);
-        if (file !== undefined) applied = factsIn(file);
+        const during = early === undefined ? before : factsIn(early);
+        applied = late === undefined ? during : factsIn(late);
         const { components, hosts } = step.topology;
         expect(applied.masters).toBe(components.filter((c) => c.kind === 'control-plane').length);
-        const workers = hosts.filter(({ name }) => name.startsWith('w-'));
-        // A worker joins before its step applies a file, so the earlier file must admit it too.
-        for (const { clients } of step.kind === 'add-workers' ? [before, applied] : [applied])
-          for (const { name } of workers) expect(clients).toContain(`10.0.${name.slice(2)}.`);
-        expect(earlier !== undefined).toBe(file !== undefined && step.kind !== 'remove-master');
-        expect(earlier === undefined ? before : factsIn(earlier)).toMatchObject({
-          masters: before.masters,
-        });
+        for (const { name } of hosts.filter((host) => host.name.startsWith('w-')))
+          for (const { clients } of [during, applied])
+            expect(clients).toContain(`10.0.${name.slice(2)}.`);
+        const restored = namedFiles(step.undo).at(-1);
+        const isUndone =
+          early !== undefined || (late !== undefined && step.kind !== 'remove-master');
+        expect(restored && factsIn(restored).masters).toBe(isUndone ? before.masters : undefined);
+        expect(step.kind === 'prepare' && (early ?? late) !== undefined).toBe(false);
       }
       expect(applied.masters).toBe(target.masters);
       expect(plan.steps.length === 0).toBe(JSON.stringify(from) === JSON.stringify(to));
     }),
     { numRuns: 10 },
+  );
+});
+
+const onAws = designOf({ provider: 'aws', installer: 'kubeadm', masters: 3, workerSubnet: 7 });
+
+it('asks to admit a node outside all subnets before it joins', () => {
+  const moved = designOf({ provider: 'aws', installer: 'kubeadm', masters: 3, workerSubnet: 8 });
+  const { plan } = planWithTexts(onAws, { ...moved, network: onAws.network });
+  expect(JSON.stringify(plan.steps[1]?.run[0])).toMatch(/Before the new nodes join.*10\.0\.8\.5/);
+});
+
+it('keeps the load balancer and its old record when the API gets another name', () => {
+  const named = (name: string): Topology => ({
+    ...onAws,
+    cluster: { ...onAws.cluster, endpoint: name },
+    endpoints: onAws.endpoints.map((each) => ({ ...each, address: name })),
+  });
+  const { plan, steps } = planWithTexts(named('old.corp.test'), named('new.corp.test'));
+  expect(plan.steps.filter(({ kind }) => kind.endsWith('-endpoint'))).toEqual([]);
+  expect(steps('move-clients')[0]?.run).toMatch(/^In the DNS .* point `new\.corp\.test`/);
+  const files = planBundle(
+    checkedPlan(named('old.corp.test'), named('new.corp.test')),
+    { from: 'a', to: 'b' },
+    'en',
+  );
+  expect(files.find(({ path }) => path.endsWith('main.tf'))?.content).toMatch(
+    /"aws_route53_record"[^]*ignore_changes = \[name\]/,
   );
 });

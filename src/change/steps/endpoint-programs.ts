@@ -90,7 +90,7 @@ export function stopEndpoint(
         endpoint.provider === 'other'
           ? byHand({ en: 'Delete the load balancer in the provider’s console.' })
           : byHand({
-              en: 'Run `terraform destroy` where the load balancer was created, or delete it in the provider’s console.',
+              en: 'Make sure that no client uses this load balancer, and that the API’s name points to another one. Then run `terraform destroy` where you created it, or delete it in the provider’s console.',
             }),
       ];
   }

@@ -2,7 +2,7 @@ import { stepCommands, stepText, byHand } from '../../bundle/shell/step.ts';
 import { sameValue } from '../../design/model/utils/same-value.ts';
 import { canonicalIp } from '../../design/model/network/ip.ts';
 import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
-import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';
+import { dnsName, type ApiEndpoint } from '../../design/site/api-endpoint.ts';
 import { command, sh } from '../../format/shell.ts';
 import { message, type Localized } from '../../design/model/message.ts';
 
@@ -58,6 +58,20 @@ function changeBalancerPortTask({ endpoint, port }: ApiEndpoint): PlanItem[] {
   ];
 }
 
+/** Returns the manual task for a new name that the nodes can learn only from DNS, as in a cloud. */
+function newRecordTask(from: ApiEndpoint, to: ApiEndpoint): PlanItem[] {
+  const name = dnsName(to.host ?? '');
+  if (name === undefined || name === from.host || to.addresses.length > 0) return [];
+  return [
+    byHand(
+      {
+        en: 'In the DNS that hosts and users use, point `{name}` to {addresses}. Keep the old record until no client uses it.',
+      },
+      dnsRecordOf(to),
+    ),
+  ];
+}
+
 /** Moves all clients to the new endpoint while the old one still works. */
 export function moveClients(
   draft: PlanDraft,
@@ -97,7 +111,13 @@ export function moveClients(
     changes: oldName.changes,
     losesApi: portChanges,
     warnings: portChanges ? [message(texts.port)] : [],
-    run: [...(portChanges ? changeBalancerPortTask(to) : []), ...run, ...oldName.remove, ...others],
+    run: [
+      ...newRecordTask(from, to),
+      ...(portChanges ? changeBalancerPortTask(to) : []),
+      ...run,
+      ...oldName.remove,
+      ...others,
+    ],
     check,
     undo: [
       stepText({
