@@ -123,6 +123,20 @@ describe('label-nodes.sh', () => {
       'master-1,zone-2,zone-2 master-2,, master-3,,',
       ['master-3 "ber"'],
     ],
+    [
+      'labels a plan’s node in a new zone',
+      unnamed,
+      ['master-2'],
+      'master-1,zone-a,zone-a master-2,,',
+      ['master-2 "zone-b"'],
+    ],
+    [
+      'labels no plan’s node of an unlabelled cluster',
+      unnamed,
+      ['master-2'],
+      'master-1,, master-2,,',
+      [],
+    ],
     ['sets nothing in a cloud', inCloud, [], 'master-1,,', []],
     [
       'sets a foreign name on request',
