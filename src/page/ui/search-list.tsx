@@ -4,6 +4,7 @@ import {
   useId,
   useLayoutEffect,
   useRef,
+  useState,
   type KeyboardEvent,
   type ReactElement,
   type ReactNode,
@@ -76,6 +77,9 @@ export function SearchList({
   const list = useRef<HTMLDivElement>(null);
   const items = groups.flatMap((group) => group.items);
   const optionId = (id: string): string => `${listId}-${id}`;
+  // The active item takes the focus of a screen reader, which would then never name the field, nor
+  // switch to typing. So the field names that item only after the user has typed or moved.
+  const [isUsed, setUsed] = useState(false);
 
   const isFirst = active === items[0]?.id;
   useLayoutEffect(() => {
@@ -95,6 +99,7 @@ export function SearchList({
     const to = indexAfterKey(event.key, at, items.length);
     if (to !== undefined) {
       event.preventDefault();
+      setUsed(true);
       const next = items[to];
       if (next !== undefined) onActiveChange(next.id);
     } else if (event.key === 'Enter') {
@@ -115,13 +120,16 @@ export function SearchList({
           aria-expanded={items.length > 0}
           aria-controls={listId}
           aria-autocomplete="list"
-          aria-activedescendant={active === undefined ? undefined : optionId(active)}
+          aria-activedescendant={isUsed && active !== undefined ? optionId(active) : undefined}
           placeholder={placeholder}
           value={query}
           maxLength={100}
           spellCheck={false}
           autoComplete="off"
-          onChange={(event) => onQueryChange(event.target.value)}
+          onChange={(event) => {
+            setUsed(true);
+            onQueryChange(event.target.value);
+          }}
           onKeyDown={handleKeyDown}
         />
       </div>

@@ -11,6 +11,7 @@ import {
   type ReactElement,
   type ReactNode,
 } from 'react';
+import { announce } from './announce.ts';
 import { Button } from './button.tsx';
 import { IconButton } from './icon-button.tsx';
 import { SeverityIcon, type IconSeverity } from './severity-icon.tsx';
@@ -34,7 +35,7 @@ export interface Toast {
   action?: { label: string; shortcut?: string | undefined; onSelect: () => void } | undefined;
   /** Milliseconds until the toast closes. 0: the user must close it. */
   duration?: number | undefined;
-  /** Hides the toast while a dialog is open. */
+  /** Hides the toast while a dialog or a panel covers the canvas. */
   canWait?: boolean | undefined;
 }
 
@@ -90,7 +91,7 @@ function ToastCard({
   const { severity, title, text, action } = toast;
   useCountdown(toast.duration ?? (action ? STAY_WITH_ACTION : STAY), paused, onDismiss);
   return (
-    <li className={styles['toast']} data-can-wait={toast.canWait} data-testid={testIds.toast}>
+    <li className={styles['toast']} data-testid={testIds.toast}>
       {severity && <SeverityIcon severity={severity} className={styles['mark']} />}
       <div className={styles['words']}>
         <p className={styles['title']}>{title}</p>
@@ -142,6 +143,7 @@ export function ToastProvider({
     setToasts((now) => now.filter((toast) => toast.id !== id));
   }, []);
   const show = useCallback((toast: Toast): string => {
+    if (toast.canWait) announce(`${toast.title}. ${toast.text ?? ''}`);
     turns.current += 1;
     const turn = turns.current;
     const id = toast.id ?? `toast-${turn}`;
@@ -174,6 +176,16 @@ export function ToastProvider({
     setFocused(false);
   }
 
+  const waiting = toasts.filter(({ canWait }) => canWait);
+  const card = (toast: Shown): ReactElement => (
+    <ToastCard
+      key={`${toast.id} ${toast.turn}`}
+      toast={toast}
+      dismissLabel={dismissLabel}
+      paused={pointed || focused}
+      onDismiss={() => dismiss(toast.id)}
+    />
+  );
   return (
     <ToastContext value={means}>
       {children}
@@ -186,16 +198,10 @@ export function ToastProvider({
         onBlur={() => setFocused(false)}
       >
         {pinned}
+        {/* Outside the live region, which would announce a toast each time that it reappears. */}
+        {waiting.length > 0 && <ol className={styles['waiting']}>{waiting.map(card)}</ol>}
         <ol ref={list} className={styles['list']} aria-live="polite" aria-relevant="additions text">
-          {toasts.map((toast) => (
-            <ToastCard
-              key={`${toast.id} ${toast.turn}`}
-              toast={toast}
-              dismissLabel={dismissLabel}
-              paused={pointed || focused}
-              onDismiss={() => dismiss(toast.id)}
-            />
-          ))}
+          {toasts.filter(({ canWait }) => !canWait).map(card)}
         </ol>
       </section>
     </ToastContext>
