@@ -76,6 +76,8 @@ it('works where it is installed from its archive, outside of its checkout', asyn
     const page = await fetch(url);
     expect(page.headers.get('content-type')).toMatch(/^text\/html/);
     expect(await page.text()).toContain('<title>Quorate</title>');
+    expect(await (await fetch(`${url}manual/`)).text()).toContain('Quorate Manual</title>');
+    expect((await fetch(`${url}manual/images/hosts.webp`)).status).toBe(200);
     expect((await fetch(`${url}..%2fpackage.json`)).status).toBe(404);
   } finally {
     server.kill();

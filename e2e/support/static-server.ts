@@ -1,17 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import path from 'node:path';
+import { contentTypeOf } from '../../src/cli/serve/content-type.ts';
 
 /** The build that is tested. */
 export const DIST = path.resolve(import.meta.dirname, '../../dist');
-const TYPES: Record<string, string> = {
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript',
-  '.css': 'text/css',
-  '.svg': 'image/svg+xml',
-  '.png': 'image/png',
-  '.json': 'application/json',
-};
 
 /**
  * A simple file server with the build below `prefix`. It sends the headers that docs/hosting.md
@@ -33,7 +26,7 @@ export function serveBuildBelow(
     const found = async () => other ?? (await readFile(file));
     void (inside ? found() : Promise.reject(new Error('outside'))).then(
       (content) => {
-        const type = TYPES[path.extname(file)] ?? 'application/octet-stream';
+        const type = contentTypeOf(file);
         response.writeHead(200, { 'content-type': type, ...headersOf(name) }).end(content);
       },
       () => response.writeHead(404).end(),

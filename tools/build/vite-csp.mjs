@@ -52,7 +52,7 @@ export const designerPolicy = [
   'trusted-types default dompurify',
 ].join('; ');
 
-/** The embedded page draws its own picture, so it needs no inline styles. */
+/** For the embedded page, which draws its own picture, and the manual. They need no inline styles. */
 export const embedPolicy = [
   ...common,
   "connect-src 'self'",

@@ -10,11 +10,11 @@ import { classicScript } from './classic-script.mjs';
 const WORKER = 'service-worker.js';
 
 /**
- * Files that the designer does not load: pages about the rules, icons for installation, the schema
- * for tools, the component for other sites, and the licences.
+ * Files that the designer does not load: the manual, pages about the rules, icons for installation,
+ * the schema for tools, the component for other sites, and the licences.
  */
 const LEFT_OUT =
-  /^(?:docs|icons|schema)\/|\.map$|^(?:service-worker|quorate-diagram)\.js$|^licenses\.txt$/;
+  /^(?:docs|icons|manual|schema)\/|\.map$|^(?:service-worker|quorate-diagram)\.js$|^licenses\.txt$/;
 
 /** @param {string | Buffer} content */
 const sha256 = (content) => createHash('sha256').update(content).digest('base64');

@@ -142,6 +142,27 @@ test.describe('below a path', () => {
     await page.goto('./?from=a-link');
     await expect(canvas.shapes('control-plane')).toHaveCount(3);
   });
+
+  test.describe('the manual', () => {
+    test.use({ provoked: /status of 503/ });
+
+    test('comes from the server, and says so without one', async ({ designer, server }) => {
+      const { page } = designer;
+      await kept(page);
+      await page.goto('manual/first-cluster.html');
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^From a sketch/);
+      const stored = await page.evaluate(async () => {
+        const cache = await caches.open((await caches.keys())[0] ?? '');
+        return (await cache.keys()).map(({ url }) => url);
+      });
+      expect(stored.join()).toContain('/index.html');
+      expect(stored.filter((url) => url.includes('/manual/'))).toEqual([]);
+
+      server.close();
+      await page.goto('manual/designer.html');
+      await expect(page.getByText('The manual needs a connection')).toBeVisible();
+    });
+  });
 });
 
 test('an expired login appears, and neither it nor a silent server stops a link', async ({

@@ -14,6 +14,9 @@ let port = 0;
 
 beforeAll(async () => {
   mkdirSync(join(folder, 'assets'), { recursive: true });
+  mkdirSync(join(folder, 'manual'));
+  writeFileSync(join(folder, 'manual/index.html'), '');
+  writeFileSync(join(folder, 'manual/a.webp'), '');
   writeFileSync(join(parent, 'secret.txt'), 'secret');
   writeFileSync(join(folder, 'index.html'), '<title>Quorate</title>');
   writeFileSync(join(folder, 'service-worker.js'), '');
@@ -31,6 +34,9 @@ afterAll(() => {
 it.each([
   ['', 200, 'text/html; charset=utf-8'],
   ['assets/a.js?v=1', 200, 'text/javascript; charset=utf-8'],
+  ['manual/', 200, 'text/html; charset=utf-8'],
+  ['manual/a.webp', 200, 'image/webp'],
+  ['assets/', 404, null],
   ['assets', 404, null],
   ['missing.js', 404, null],
   ['..%2fsecret.txt', 404, null],

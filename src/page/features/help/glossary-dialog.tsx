@@ -50,6 +50,7 @@ export function GlossaryDialog(): ReactNode {
       onClose={() => set({ dialog: null })}
       footer={
         <>
+          <HelpActionButton id="show-manual" />
           <HelpActionButton id="show-rules" />
           <HelpActionButton id="show-licences" />
         </>

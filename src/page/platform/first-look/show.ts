@@ -2,32 +2,16 @@
  * Shows the prerendered start page on a first visit, before the app has loaded. Then starts the app,
  * whose file is in `data-program` of this script.
  */
-import { languageTags, type Language } from '../../../design/model/message.ts';
+import { languageTags } from '../../../design/model/message.ts';
 import { initialLanguage } from '../initial-language.ts';
-import { preferenceStorage } from '../text-storage.ts';
+import { applyTheme, readEarlyPreferences } from './early-preferences.ts';
 import { firstLookId } from './leave.ts';
 
-interface Known {
-  readonly language?: Language | null;
-  readonly theme?: string;
-  /** Null until the user has drawn a design, so null indicates a first visit. */
-  readonly backupDue?: number | null;
-}
-
-function readPreferences(): Known {
-  try {
-    return (JSON.parse(preferenceStorage.read() ?? '{}') as Known | null) ?? {};
-  } catch {
-    return {};
-  }
-}
-
-const { language = null, theme = 'system', backupDue = null } = readPreferences();
+const preferences = readEarlyPreferences();
+const { language = null, backupDue = null } = preferences;
 const shownLanguage = initialLanguage(language, navigator.languages);
 document.documentElement.lang = languageTags[shownLanguage];
-const dark = matchMedia('(prefers-color-scheme: dark)').matches;
-const shownTheme = theme === 'system' ? (dark ? 'dark' : 'light') : theme;
-document.documentElement.dataset['theme'] = shownTheme;
+const shownTheme = applyTheme(preferences);
 
 try {
   // Deletes the copy of the page that releases before 0.5.0 stored, of up to 1.5 MB.

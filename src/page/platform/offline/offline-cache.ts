@@ -35,6 +35,18 @@ const PARALLEL_DOWNLOADS = 4;
 /** Milliseconds that a visit waits for the server before the cached page opens. */
 const SERVER_TIMEOUT = 1000;
 
+/** Answers for a page of the manual if the server cannot be reached. The manual is not cached. */
+function manualIsOffline(): Response {
+  const page = `<!doctype html><html lang="en"><title>Quorate</title>
+<meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
+<p>The manual needs a connection to the server. Reload this page when you are online. The designer works offline.</p>
+<p lang="zh-CN">手册需要连接服务器，请联网后重新加载此页面。设计器可以离线使用。</p>`;
+  return new Response(page, {
+    status: 503,
+    headers: { 'content-type': 'text/html; charset=utf-8' },
+  });
+}
+
 /** Caches one build. Each build has its own cache, and each file is stored under its hash. */
 export function createOfflineCache(
   { version, files, onUse }: OfflineManifest,
@@ -154,6 +166,7 @@ export function createOfflineCache(
         if (page === 'index.html' && hash === '')
           return loginResponse(request).then((login) => login ?? serveCached(page, request));
         if (page !== undefined) return serveCached(page, request);
+        if (path.startsWith('manual/')) return fetch(request).catch(manualIsOffline);
         // When offline, redirect an unknown path to the app's root. Serving the page here would
         // break its relative URLs.
         return fetch(request).catch(() => Response.redirect(scope));
