@@ -24,7 +24,7 @@ const filesIn = (folder: string): string[] =>
 test('every link, anchor and picture of the manual works below a path, on a phone', async ({
   page,
   request,
-  baseURL = '',
+  baseURL,
 }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   const manual = `${baseURL}manual/`;
@@ -35,7 +35,7 @@ test('every link, anchor and picture of the manual works below a path, on a phon
   // The loop also visits the addresses that it adds.
   for (const [target, from] of targets) {
     const [file = '', anchor] = target.split('#');
-    if (!file.startsWith(baseURL)) {
+    if (!file.startsWith(String(baseURL))) {
       if (!file.startsWith('https:')) faults.push(`${from}: ${target} leaves the folder`);
     } else if (!(await request.head(file)).ok()) faults.push(`${from}: ${target} is missing`);
     else if (file.startsWith(manual) && file.endsWith('.html') && !anchors.has(file)) {

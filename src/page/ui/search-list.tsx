@@ -77,8 +77,8 @@ export function SearchList({
   const list = useRef<HTMLDivElement>(null);
   const items = groups.flatMap((group) => group.items);
   const optionId = (id: string): string => `${listId}-${id}`;
-  // The active item takes the focus of a screen reader, which would then never name the field, nor
-  // switch to typing. So the field names that item only after the user has typed or moved.
+  // The active item takes the focus of a screen reader, which would then never name the field. So
+  // the field refers to that item only after the user has typed or moved.
   const [isUsed, setUsed] = useState(false);
 
   const isFirst = active === items[0]?.id;
