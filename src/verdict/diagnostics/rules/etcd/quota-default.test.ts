@@ -29,7 +29,7 @@ ruleTester(rule, {
       fixed: (design) => expect(design.etcdClusters[0]?.quotaBackendBytes).toBe(8_589_934_592),
     },
     {
-      name: 'no quota, and memory for 5 GiB besides the master',
+      name: 'no quota, and memory for twice 5 GiB',
       topology: withQuota(0, 11.5),
       diagnostics: [{ messageId: 'unset' }],
       fix: 'suggestion',
@@ -37,7 +37,7 @@ ruleTester(rule, {
     },
     {
       name: 'no quota, and no memory for more than the default',
-      topology: withQuota(0, 8),
+      topology: withQuota(0, 4),
       diagnostics: [{ messageId: 'unset' }],
       fix: 'none',
     },

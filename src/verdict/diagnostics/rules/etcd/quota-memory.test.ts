@@ -18,13 +18,13 @@ ruleTester(rule, {
   valid: [
     { name: 'unknown memory', topology: stackedDesign() },
     {
-      name: 'enough memory for 8 GiB and a master',
-      topology: withMemory(stackedDesign(), { all: 14 }),
+      name: 'masters with as much memory as the quota',
+      topology: withMemory(stackedDesign(), { all: 8 }),
     },
-    { name: 'enough memory for 8 GiB', topology: withMemory(withExternalEtcd(), { all: 10 }) },
+    { name: 'enough memory for 8 GiB', topology: withMemory(withExternalEtcd(), { all: 8 }) },
     {
       name: 'enough memory for the default',
-      topology: withMemory(withExternalEtcd(), { all: 4 }, 0),
+      topology: withMemory(withExternalEtcd(), { all: 2 }, 0),
     },
     {
       name: 'little memory on hosts without etcd',
@@ -33,36 +33,36 @@ ruleTester(rule, {
   ],
   invalid: [
     {
-      name: 'hosts with memory for the database, but not for the master',
-      topology: withMemory(stackedDesign(), { all: 13.9 }),
+      name: 'masters with less memory than the quota',
+      topology: withMemory(stackedDesign(), { all: 4 }),
       diagnostics: [
         {
           messageId: 'tight',
           severity: 'warning',
           targets: ['etcd', 'host-m1', 'host-m2', 'host-m3'],
-          data: { quota: 8, needed: 14, memory: 13.9 },
+          data: { quota: 8, memory: 4 },
         },
       ],
       fix: 'suggestion',
-      fixed: (design) => expect(design.etcdClusters[0]?.quotaBackendBytes).toBe(7 * 2 ** 30),
+      fixed: (design) => expect(design.etcdClusters[0]?.quotaBackendBytes).toBe(2 * 2 ** 30),
     },
     {
       name: 'one small host among three',
-      topology: withMemory(withExternalEtcd(), { 'host-e2': 8, 'host-e3': 9, all: 16 }),
+      topology: withMemory(withExternalEtcd(), { 'host-e2': 6, 'host-e3': 7.9, all: 16 }),
       diagnostics: [
         {
           messageId: 'tight',
           targets: ['etcd', 'host-e2', 'host-e3'],
-          data: { host: 'etcd-2', needed: 10 },
+          data: { host: 'etcd-2', memory: 6 },
         },
       ],
       fix: 'suggestion',
-      fixed: (design) => expect(design.etcdClusters[0]?.quotaBackendBytes).toBe(6 * 2 ** 30),
+      fixed: (design) => expect(design.etcdClusters[0]?.quotaBackendBytes).toBe(3 * 2 ** 30),
     },
     {
       name: 'too little even for the default, so only more memory helps',
-      topology: withMemory(withExternalEtcd(), { all: 3 }, 0),
-      diagnostics: [{ messageId: 'tight', data: { quota: 2, needed: 4, memory: 3 } }],
+      topology: withMemory(withExternalEtcd(), { all: 1.5 }, 0),
+      diagnostics: [{ messageId: 'tight', data: { quota: 2, memory: 1.5 } }],
       fix: 'none',
     },
   ],
