@@ -3,6 +3,9 @@ import type { EtcdCluster, ProgramOption } from '../topology.ts';
 /** Database size in bytes at which etcd without a quota stops writes (etcd, "Maintenance"). */
 export const defaultEtcdQuota = 2 * 2 ** 30;
 
+/** Above this number of nodes, etcd may need dedicated hosts (rule sizing/stacked-large). */
+export const manyNodes = 250;
+
 /** Lifetime of the certificates of an external cluster, in days. */
 export function etcdCertificateDays({ certificateDays }: EtcdCluster): number {
   return certificateDays ?? 365;

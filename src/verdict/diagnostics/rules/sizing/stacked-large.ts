@@ -1,9 +1,10 @@
+import { manyNodes } from '../../../../design/model/control-plane/etcd-settings.ts';
 import { nodeCount } from '../../support/node-count.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
 const thresholds = {
-  nodes: { value: 250, about: { en: 'nodes with a stacked etcd' } },
+  nodes: { value: manyNodes, about: { en: 'nodes with a stacked etcd' } },
 } as const;
 
 /** Reports nothing if every member has a dedicated disk, which is the other remedy. */
