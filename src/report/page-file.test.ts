@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { templates } from '../design/model/templates/registry.ts';
+import { tableBlock } from './blocks/block.ts';
+import { printHtml } from './blocks/print-html.ts';
 import { designSummaryPage } from './design-summary-page.ts';
 import { designPageFile, type PageFormat } from './page-file.ts';
 
@@ -14,7 +16,7 @@ function printSummaryPage(format: PageFormat, description = ''): string {
 
 it.each(['markdown', 'html', 'asciidoc', 'hugo'] as const)('has the whole page as %s', (format) => {
   expect(printSummaryPage(format)).toMatch(
-    /Survives any one host or zone[^]*What if[^]*10\.0\.0\.10:6443[^]*Open problems[^]*1 May 2026.*example\.org/,
+    /Survives any one host or zone[^]*What if[^]*Machines[^]*Network[^]*Connections[^]*Open problems[^]*1 May 2026.*example\.org/,
   );
   expect(printSummaryPage(format).includes('data:image/svg+xml;base64,')).toBe(
     format !== 'markdown',
@@ -33,4 +35,9 @@ it('lets no note become a shortcode, a directive or an element', () => {
   for (const note of ['include::/etc/passwd[]', ':allow-uri-read: yes', 'WARNING: no', 'a:: b']) {
     expect(printSummaryPage('asciidoc', note)).not.toMatch(/^(?:include::|:allow|WARNING)|:: /m);
   }
+});
+
+it('lets LibreOffice start a new line between two addresses in Chinese', () => {
+  const table = tableBlock([''], [[['10.0.1.0/24', '10.0.2.0/24']]]);
+  expect(printHtml(table, 'zh')).toContain('10.0.1.0/24、 10.0.2.0/24');
 });

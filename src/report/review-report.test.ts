@@ -37,7 +37,8 @@ describe('designReviewMarkdown', () => {
     expect(headingsIn(text, 1)).toEqual(['Design review: bad-two-zones-2-1']);
     expect(headingsIn(text, 2)).toEqual([
       'What if',
-      'Addresses',
+      'Machines',
+      'Network',
       'Connections',
       'Problems',
       'Waivers',
@@ -130,7 +131,7 @@ describe('designReviewMarkdown', () => {
 
   it('can be written in Chinese', () => {
     const text = reviewOf(buildTemplate('bad-two-zones-2-1'), 'zh');
-    expect(headingsIn(text, 2).slice(0, 4)).toEqual(['故障影响', '地址', '网络连接', '问题']);
+    expect(headingsIn(text, 2).slice(0, 4)).toEqual(['故障影响', '机器清单', '网络', '网络连接']);
     expect(text).toContain('- 处理办法：');
   });
 
@@ -157,6 +158,6 @@ describe('designReviewMarkdown', () => {
         }
       })
       .build();
-    expect(reviewOf(document)).toMatch(/\| CPUs \| 8 \| w-0, .* and 988 more \|/);
+    expect(reviewOf(document)).toContain('| CPUs | 8 | w-0 to w-999 |');
   });
 });

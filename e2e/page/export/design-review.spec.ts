@@ -28,9 +28,7 @@ test('downloads the review of the current design', async ({ unopened: designer }
   expect(headings(before.text, 2)).toHaveLength(9);
   expect(before.text).toMatch(/\| 1 \| 8 \| /);
   expect(before.text).toContain('[picture]: data:image/svg+xml;base64,');
-  const diagrams = marked.lexer(before.text).filter((token) => token.type === 'code');
-  expect(diagrams).toHaveLength(5);
-  for (const { raw } of diagrams) expect(raw).toMatch(/^```mermaid\n[^]*flowchart /);
+  expect(before.text).not.toContain('```mermaid');
 
   const { canvas } = designer;
   await canvas.rename(canvas.shape('host', 'master-3'), 'Not A Host');

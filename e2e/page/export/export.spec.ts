@@ -122,7 +122,7 @@ test('a document is the page with its picture, and the firewall table is CSV', a
   const page = await dialog.download('document');
   expect(page.suggestedFilename()).toBe('Three-masters-in-three-zones.md');
   const text = (await bytesOf(page)).toString();
-  expect(text).toContain('| api-vip | 10.0.0.10:6443 |');
+  expect(text).toContain('| master-2 | 10.0.0.29 |');
   expect(text).toContain('```mermaid\nflowchart TD');
   expect(text).not.toContain('http://');
   const table = await dialog.download('firewall');
@@ -148,7 +148,7 @@ test('More copies a page for Word, with its picture and tables', async ({ unopen
   await expect(designer.toast('Confluence')).toBeVisible();
   const html = await formatted(designer);
   expect(html).toMatch(
-    /Survives any one host or zone[^]*<img[^]*What if[^]*10\.0\.0\.10:6443[^]*10250[^]*Open problems/,
+    /Survives any one host or zone[^]*<img[^]*What if[^]*Machines[^]*Network[^]*10250[^]*Open problems/,
   );
   expect(html).not.toContain('href=');
   const png = Buffer.from(/base64,([^"]+)/.exec(html)?.[1] ?? '', 'base64');

@@ -19,6 +19,7 @@ import {
 } from '../../report/blocks/block.ts';
 import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
+import { siteFailoverRequests } from '../../report/network-section.ts';
 import type { ExportContext, Exporter, Note } from '../exporter.ts';
 import { balancerRequirements, usualTimes } from './requirements.ts';
 import { isHealthCheckedDns } from '../../design/model/load-balancing/dns-settings.ts';
@@ -127,7 +128,9 @@ class Page {
       ({ fact, element }) => fact === 'site-failover' && element === id,
     );
     const failover =
-      siteFailover === undefined ? isOpen && texts.openFailover : failovers[siteFailover];
+      siteFailover === undefined
+        ? isOpen && texts.openFailover
+        : siteFailoverRequests[siteFailover];
     const { clusterName } = this.#context.index.topology.cluster;
     return [
       heading(1, message(texts.title, { name })),
@@ -266,14 +269,6 @@ class Page {
     return domain?.name ?? texts.unknown;
   }
 }
-
-const failovers = localizedTexts({
-  subnet: 'The address must be in a subnet that reaches the devices in all sites.',
-  routing:
-    'Each site announces the address by BGP, and withdraws it when its device or all members fail. Quorate writes no BGP config.',
-  dns: 'Each site has its own virtual server. The DNS name needs health checks (GSLB) that leave out a failed site, and a short time to live.',
-  none: 'None. The address stays in the site of the first device, and the API fails with that site.',
-});
 
 const texts = localizedTexts({
   noAddress:

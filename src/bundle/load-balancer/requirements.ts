@@ -1,5 +1,5 @@
 import { localizedTexts, message, type Localized } from '../../design/model/message.ts';
-import { haproxyTimers } from '../../design/model/default-timers.ts';
+import { haproxyTimers, requestedIdleHours } from '../../design/model/default-timers.ts';
 import type { HaproxyDirective } from '../../format/haproxy-cfg.ts';
 import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
 import { formatDuration } from './duration.ts';
@@ -21,11 +21,8 @@ export interface RequiredTimes {
   readonly fall: number;
 }
 
-/**
- * The timers requested for an external load balancer. The kubelet's streams can be idle for four
- * hours.
- */
-export const usualTimes: RequiredTimes = { ...haproxyTimers, idle: 4 * 3_600 };
+/** The timers requested for an external load balancer. */
+export const usualTimes: RequiredTimes = { ...haproxyTimers, idle: requestedIdleHours * 3_600 };
 
 const probe = { method: 'GET', path: '/readyz', version: 'HTTP/1.1', host: 'kubernetes' } as const;
 

@@ -26,6 +26,9 @@ export const haproxyTimers = {
   check: 5,
 } as const;
 
+/** The idle timeout to request for an external load balancer. The kubelet's streams can idle so long. */
+export const requestedIdleHours = 4;
+
 /** Timers of NGINX, which has no active checks and only notices failed connections. */
 export const nginxTimers = {
   connect: 2,

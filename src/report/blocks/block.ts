@@ -13,8 +13,6 @@ export interface TableBlock<Cell extends Inline = Inline> {
   /** The header cells. Empty for a table without a header. */
   readonly head: readonly Cell[];
   readonly rows: readonly (readonly Cell[])[];
-  /** How many rows at the top are emphasised. */
-  readonly strong?: number;
 }
 
 export type Block =
