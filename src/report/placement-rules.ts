@@ -23,7 +23,7 @@ export function placementRules(index: TopologyIndex): Inline[] {
     return hosts[0] ? [message(text, { hosts: joinWithAnd(names), count: hosts.length })] : [];
   };
   const virtualHostsOf = (components: Parameters<typeof hostsOf>[1]): Host[] =>
-    hostsOf(index, components).filter((host) => !isSeparateMachine(index, host));
+    hostsOf(index, components).filter((host) => !sharesNoHypervisor(index, host));
   const groups = [loadBalancers, controlPlanes, etcdMembers]
     .flatMap((role) => possibleNeighbours(index, virtualHostsOf(role)))
     .toSorted((a, b) => b.length - a.length);
@@ -48,7 +48,7 @@ export function placementRules(index: TopologyIndex): Inline[] {
   ];
 }
 
-export const isSeparateMachine = (index: TopologyIndex, host: Host): boolean =>
+export const sharesNoHypervisor = (index: TopologyIndex, host: Host): boolean =>
   host.ownMachine === true && !domainOfKind(index, host, 'hypervisor');
 
 /**

@@ -3,7 +3,7 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { printMarkdown } from '../../../report/blocks/print-markdown.ts';
-import { machinesSection } from '../../../report/machines.ts';
+import { hostOrderSection } from '../../../report/machines.ts';
 import { importedDesign } from '../../../testing/host-files.ts';
 import { designFromPastedHosts, parsePastedTable } from '../../../testing/pasted-rows.ts';
 import { topology } from '../../../testing/topology-builder.ts';
@@ -55,6 +55,6 @@ test('masters with one CPU are an error', async () => {
 
 test('the printed table of machines stores no suggested size', () => {
   const index = indexTopology(topology().stacked(3).loadBalancers(2).build());
-  const { hosts } = designFromPastedHosts(printMarkdown(machinesSection(index, 'en'), 'en'));
+  const { hosts } = designFromPastedHosts(printMarkdown(hostOrderSection(index, 'en'), 'en'));
   expect(hosts.map(({ cpus, memoryGiB }) => cpus ?? memoryGiB)).toEqual(Array(5).fill(undefined));
 });
