@@ -80,6 +80,15 @@ it.each(Object.keys(joins) as (keyof typeof joins)[])(
   },
 );
 
+it.each(['', 'k8s.corp.test', 'k8s-api.example.internal'])(
+  'asks for the DNS record whatever name the load balancer has: “%s”',
+  (address) => {
+    expect(fileOf(designIn('gcp', 'k3s', 3, { address }), 'README.md')).toContain(
+      'Make `k8s.corp.test` resolve to the name or address that your provider has given',
+    );
+  },
+);
+
 it('has no step that creates the load balancer of Google Cloud for Talos', () => {
   const design = designIn('gcp', 'talos', 3);
   expect(fileOf(design, 'README.md')).not.toContain('terraform -chdir');

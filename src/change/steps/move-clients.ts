@@ -62,12 +62,13 @@ function changeBalancerPortTask({ endpoint, port }: ApiEndpoint): PlanItem[] {
 function newRecordTask(from: ApiEndpoint, to: ApiEndpoint): PlanItem[] {
   const name = dnsName(to.host ?? '');
   if (name === undefined || name === from.host || to.addresses.length > 0) return [];
+  if (!isOutsideBalancer(to.endpoint)) return [];
   return [
     byHand(
       {
-        en: 'In the DNS that hosts and users use, point `{name}` to {addresses}. Keep the old record until no client uses it.',
+        en: 'In the DNS that hosts and users use, point `{name}` to the name or address of the load balancer “{balancer}”. Keep the old record until no client uses it.',
       },
-      dnsRecordOf(to),
+      { name, balancer: to.endpoint.name },
     ),
   ];
 }
