@@ -289,7 +289,7 @@ it('says what is equal in all designs once, and why to choose each', () => {
     new Set(choices.map((choice) => inEnglish(whenToChooseText(choice, usualGoal, choices)))).size,
   ).toBe(4);
   expect(notesForAllChoices(usualGoal, choices).map(inEnglish)[0]).toBe(
-    'While a zone is down, no host may fail.',
+    'While a zone is down, one more failed host can stop the API.',
   );
   expect(etcdLatencyWarning(usualGoal)).toBeUndefined();
 });

@@ -69,7 +69,7 @@ export const texts = {
   plan: {
     chooseRunning:
       'Under “From”, choose the design that runs today: a version, another design or a file.',
-    description: 'Safe steps for a cluster that runs as in “{name}”.',
+    description: 'These steps assume that your cluster matches “{name}”.',
     download: 'Download steps and files',
     downloading: 'Writing files…',
     planning: 'Planning…',
