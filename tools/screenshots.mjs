@@ -157,12 +157,11 @@ function drawFirstCluster() {
       `docs/images/prod${ending}.svg`,
     );
     const page = `docs/diagrams${ending}.md`;
-    const views = ['cluster', 'zones'];
     writeFileSync(
       path.join(ROOT, page),
       read(page).replace(
-        /(?<=```mermaid\n)[^`]+/g,
-        () => `${quorate(...render, `--view=${views.shift()}`)}\n`,
+        /(?<=```mermaid\n)[^`]+/,
+        () => `${quorate(...render, '--view=cluster')}\n`,
       ),
     );
   }

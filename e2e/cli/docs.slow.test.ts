@@ -169,12 +169,8 @@ it('“Diagrams and sharing” shows the Mermaid text, and keeps a picture in a 
   save('docs/architecture.md', blocksOf('diagrams', 'markdown'));
   followed('diagrams');
   for (const [language, page] of Object.entries({ en: 'diagrams', zh: 'diagrams.zh-CN' })) {
-    const drawn = ['', '--view zones'].map((view) =>
-      typed([`quorate render prod.topology.yaml --no-design --language ${language} ${view}`]),
-    );
-    expect(blocksOf(page, 'mermaid')).toEqual(
-      drawn.map((text) => text.slice(text.indexOf('flowchart'))),
-    );
+    const drawn = typed([`quorate render prod.topology.yaml --no-design --language ${language}`]);
+    expect(blocksOf(page, 'mermaid')).toEqual([drawn.slice(drawn.indexOf('flowchart'))]);
   }
   const [, picture = ''] = /\]\((.+\.svg)\)/.exec(read('docs/architecture.md')) ?? [];
   expect(read(`docs/${picture}`)).toContain('cp-1');
