@@ -69,6 +69,22 @@ describe('Chinese texts', () => {
     expect(violationsOf(bannedWordsRule(wording, false), chinese)).toEqual([]);
   });
 
+  it('say master and 工作节点', () => {
+    const allowed = [
+      // Verdicts and drawings in users' pages keep their words.
+      'Each worker reaches the masters through its own proxy',
+      'the workers reach the API only through',
+      'the workers use “{name}” and not one master',
+      // These quote a word that the user types.
+      'Quorate found no hosts with roles',
+      'What does each word mean?',
+      'read a shape differently',
+    ];
+    const others = chinese.filter(({ key }) => !allowed.some((start) => key.startsWith(start)));
+    const otherWord = /\bMaster\b|(?<!Web |\{)\b[Ww]orker\b(?!-)/;
+    expect(violationsOf(ruleFromPattern(otherWord), others)).toEqual([]);
+  });
+
   it('have a space between Chinese and Latin letters, digits or placeholders', () => {
     // Placeholders need spaces too, which rendering drops around Chinese values. `{refusal}` is
     // exempt, because it starts with a comma.

@@ -52,7 +52,7 @@ export const wordings: Readonly<Record<Language, readonly Wording[]>> = {
   zh: [
     { say: '堆叠 etcd', not: ['混合部署'], except: ['也叫混合部署'] },
     { say: '外部 etcd', not: ['外部部署'] },
-    { say: 'master', not: ['主节点'] },
+    { say: 'master', not: ['主节点', '控制平面节点'] },
     { say: 'kube-apiserver', not: ['API server', 'API 服务器'] },
     { say: 'VIP', not: ['虚拟 IP'], except: ['虚拟 IP 地址', '漂移的虚拟 IP', '持有的虚拟 IP'] },
     { say: '宿主机', not: ['虚拟化宿主机'] },
