@@ -34,7 +34,7 @@ describe('designReviewMarkdown', () => {
       steps: [{ action: 'fail', targets: [document.failureDomains[1]!.id] }],
     });
     const text = reviewOf(document);
-    expect(headingsIn(text, 1)).toEqual(['Design review: bad-two-zones-2-1']);
+    expect(headingsIn(text, 1)).toEqual(['Design review: Three masters in two zones']);
     expect(headingsIn(text, 2)).toEqual([
       'What if',
       'Machines',

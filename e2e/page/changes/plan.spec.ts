@@ -33,7 +33,7 @@ test('a plan from one master to three has steps and the files to install', async
   const started = page.waitForEvent('download');
   await changes.root.getByRole('button', namedBy('changes:plan.download')).click();
   const files = readZip(readFileSync(await (await started).path()));
-  expect(files.get('PLAN.md')?.text).toMatch(/^# .*single-master.*stacked-3-zones/m);
+  expect(files.get('PLAN.md')?.text).toMatch(/^# .*One master.*Three masters in three zones/m);
   expect(files.get('files-1/hosts/master-2/install.sh')?.mode).toBe(0o755);
 
   await changes.root.getByText(partOfLabel('changes:plan.dead')).click();

@@ -4,7 +4,6 @@ import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts'
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { urlHost } from '../../design/site/site.ts';
 import { command } from '../../format/shell.ts';
-import { plainText } from '../../format/text.ts';
 import type { BundleFile } from '../exporter.ts';
 import { markerMasterAddresses, markerClusterName, servedPorts } from '../host-mark.ts';
 import { nodeProxyHosts } from '../load-balancer/node-proxy.ts';
@@ -17,6 +16,7 @@ import { etcdRunModeOn } from './cluster-steps.ts';
 import { runningClusterProcedures, adaptStepForSetup, type SetupScope } from './setup-steps.ts';
 import { hasInstallScript, type RunbookStep } from './step.ts';
 import { kubernetesRelease } from '../../design/site/kubernetes-release.ts';
+import { designTitle } from '../../picture/design-title.ts';
 
 /** `setup.sh` with its runner, and the settings that it compares with those of a running cluster. */
 export function setupScriptFiles(
@@ -59,7 +59,7 @@ export function setupScriptFiles(
         founder: steps.findIndex(({ role }) => typeof role === 'object'),
       },
       declarations: [
-        command('name_design', plainText(index.topology.metadata.name)),
+        command('name_design', designTitle(index, language)),
         ...hostDeclarationLines(scope),
       ],
       steps: steps.flatMap((step, number) =>

@@ -121,9 +121,9 @@ export function ComparisonSidePicker(props: {
               label={t(side)}
               value={shown.id}
               options={[
-                ...all.map(({ id, name, title, icon, note }) => ({
+                ...all.map(({ id, name, icon, note }) => ({
                   value: id,
-                  label: title ?? say(name),
+                  label: say(name),
                   icon,
                   note,
                 })),

@@ -17,6 +17,8 @@ import { texts } from './texts.ts';
 import type { ComparedStates } from './use-compared.ts';
 import { isHostListVersion } from './use-sources.ts';
 import { downloadName } from '../../platform/download-name.ts';
+import { shownTitle } from '../../platform/shown-title.ts';
+import type { Topology } from '../../../design/model/topology.ts';
 
 const fromList: Localized = {
   en: 'A list of hosts has no installer, network plugin, DNS domain or API server port, so the plan takes them from the target design.',
@@ -39,11 +41,13 @@ export function PlanSteps({ compared }: { readonly compared: ComparedStates }): 
   const [writing, setWriting] = useState(false);
   const [failure, setFailure] = useState<string | null>(null);
   // A version is named only by its time or occasion, so add the name of the design.
-  const stateTitle = (design: string, state: string): string =>
-    design === state ? design : `${design} (${state})`;
+  const stateTitle = (design: Topology, state: string): string => {
+    const title = shownTitle(design, language);
+    return [title, design.metadata.name].includes(state) ? title : `${title} (${state})`;
+  };
   const names = {
-    from: stateTitle(from.metadata.name, say(comparison.before.name)),
-    to: stateTitle(to.metadata.name, say(comparison.after.name)),
+    from: stateTitle(from, say(comparison.before.name)),
+    to: stateTitle(to, say(comparison.after.name)),
   };
   const download = async (): Promise<void> => {
     setWriting(true);

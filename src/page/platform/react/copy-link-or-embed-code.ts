@@ -15,9 +15,9 @@ export async function copyLinkOrEmbedCode(
   { document, session }: Workspace,
   what: 'link' | 'embed',
 ): Promise<void> {
-  const { notify, set } = session.getState();
+  const { notify, set, language } = session.getState();
   const making = import('../share-link-or-embed-code.ts').then(({ shareLinkOrEmbedCode }) =>
-    shareLinkOrEmbedCode(document.getState().topology, what),
+    shareLinkOrEmbedCode(document.getState().topology, what, language),
   );
   const isCopied = await writeClipboard(
     making.then((made) => (made.ok ? made.text : Promise.reject(new Error(made.reason)))),
