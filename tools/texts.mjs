@@ -32,12 +32,12 @@ const server = await createServer({
   optimizeDeps: { noDiscovery: true },
 });
 try {
-  const product = /** @type {typeof import('../src/testing/product-texts.ts')} */ (
-    await server.ssrLoadModule('/src/testing/product-texts.ts')
+  const product = /** @type {typeof import('../src/testing/texts/product-texts.ts')} */ (
+    await server.ssrLoadModule('/src/testing/texts/product-texts.ts')
   );
   const { pendingTranslationTasks, updateTranslations } =
-    /** @type {typeof import('../src/testing/update-translations.ts')} */ (
-      await server.ssrLoadModule('/src/testing/update-translations.ts')
+    /** @type {typeof import('../src/testing/texts/update-translations.ts')} */ (
+      await server.ssrLoadModule('/src/testing/texts/update-translations.ts')
     );
   const { chineseFile, reviewFile, textsInCode } = product;
   const code = { texts: product.englishTexts(), needed: product.requiredTranslationKeys() };
@@ -60,7 +60,7 @@ try {
   }
 
   const open = [...pendingTranslationTasks(files, code)];
-  await server.ssrLoadModule('/src/testing/load-texts.ts');
+  await server.ssrLoadModule('/src/testing/texts/load-texts.ts');
   const { rules } = await server.ssrLoadModule('/src/verdict/diagnostics/registry.ts');
   const { ruleIndexFiles } = await server.ssrLoadModule('/src/help/rule-pages/files.ts');
   for (const [file, text] of ruleIndexFiles(rules)) {

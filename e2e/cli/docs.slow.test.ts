@@ -7,7 +7,7 @@ import { parse } from 'yaml';
 import { templates } from '../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
 import { writeDocument } from '../../src/design/persistence/write-document.ts';
-import { simulatedHosts } from '../../src/testing/simulated-hosts.ts';
+import { simulatedHosts } from '../../src/testing/hosts/simulated-hosts.ts';
 import { commandLine } from './command-line.ts';
 import { shiftedClockVariables } from '../support/clock.ts';
 

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { standaloneCollectScript } from '../../src/bundle/operator-tools/collect-script.ts';
 import { compareRunning } from '../../src/import/open/compare-running.ts';
 import { sh } from '../../src/format/shell.ts';
-import { withAddressesByName } from '../../src/testing/planned.ts';
+import { withAddressesByName } from '../../src/testing/plans/planned.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle } from './bundles.ts';
 import { withHosts } from './etcd-hosts.ts';

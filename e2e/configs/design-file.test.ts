@@ -7,7 +7,7 @@ import type { Topology } from '../../src/design/model/topology.ts';
 import { readDocument } from '../../src/design/persistence/read-document.ts';
 import { designFileText, rewriteDocument } from '../../src/design/persistence/rewrite-document.ts';
 import { writeDocument } from '../../src/design/persistence/write-document.ts';
-import { arbitraryTopology } from '../../src/testing/arbitrary-topology.ts';
+import { arbitraryTopology } from '../../src/testing/generators/arbitrary-topology.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { ansiblePython, describeWith, runProgram } from './tools.ts';
 

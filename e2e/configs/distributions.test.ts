@@ -3,7 +3,10 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import type { Topology } from '../../src/design/model/topology.ts';
-import { distributionDesign, distributionSamples } from '../../src/testing/distribution-designs.ts';
+import {
+  distributionDesign,
+  distributionSamples,
+} from '../../src/testing/designs/distribution-designs.ts';
 import { unpackBundle } from './bundles.ts';
 import { describeWith, programPath, runProgram } from './tools.ts';
 

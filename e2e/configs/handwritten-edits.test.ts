@@ -8,7 +8,7 @@ import { firewallUnitPath } from '../../src/bundle/firewall.ts';
 import { planChange } from '../../src/change/make-plan.ts';
 import { planBundle } from '../../src/change/output/plan-bundle.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
-import { withAddressesByName } from '../../src/testing/planned.ts';
+import { withAddressesByName } from '../../src/testing/plans/planned.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { describeWith, inNetns } from './tools.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { haproxyFile, importFiles } from '../../src/testing/imported.ts';
+import { haproxyFile, importFiles } from '../../src/testing/imports/imported.ts';
 import { describeWith, inNetns } from './tools.ts';
 
 /** Like kube-apiserver, Node.js answers HTTP/1.1 without a Host header with 400. */

@@ -3,7 +3,10 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import type { InventoryId } from '../../src/design/model/control-plane/installer.ts';
-import { chooseInstaller, distributionDesign } from '../../src/testing/distribution-designs.ts';
+import {
+  chooseInstaller,
+  distributionDesign,
+} from '../../src/testing/designs/distribution-designs.ts';
 import { unpackBundle } from './bundles.ts';
 import { describeWith, programPath, runProgram } from './tools.ts';
 

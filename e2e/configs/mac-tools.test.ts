@@ -10,15 +10,15 @@ import { checkedPlan } from '../../src/change/checked-plan.ts';
 import { planBundle } from '../../src/change/output/plan-bundle.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
 import { runToEnd } from '../../src/design/model/utils/run-to-end.ts';
-import { bankDesign } from '../../src/testing/bank-design.ts';
-import { distributionDesign } from '../../src/testing/distribution-designs.ts';
-import { externalDesign, stackedDesign } from '../../src/testing/planned.ts';
-import { readmeSteps } from '../../src/testing/readme-steps.ts';
+import { bankDesign } from '../../src/testing/designs/bank-design.ts';
+import { distributionDesign } from '../../src/testing/designs/distribution-designs.ts';
+import { externalDesign, stackedDesign } from '../../src/testing/plans/planned.ts';
+import { readmeSteps } from '../../src/testing/outputs/readme-steps.ts';
 import {
   expectExitStatus,
   hostsWithHarmCheck,
   shopDesign,
-} from '../../src/testing/simulated-cluster.ts';
+} from '../../src/testing/hosts/simulated-cluster.ts';
 import { describeWith, programPath, runProgram } from './tools.ts';
 
 const download = (design: Topology, kind: BundleDownload): readonly BundleFile[] =>

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { planWithTexts } from '../../src/testing/planned.ts';
+import { planWithTexts } from '../../src/testing/plans/planned.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle } from './bundles.ts';
 import { describeWith, inNetns } from './tools.ts';

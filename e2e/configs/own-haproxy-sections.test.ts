@@ -8,8 +8,8 @@ import { planChange } from '../../src/change/make-plan.ts';
 import { planBundle } from '../../src/change/output/plan-bundle.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
 import { runToEnd } from '../../src/design/model/utils/run-to-end.ts';
-import { withAddressesByName } from '../../src/testing/planned.ts';
-import { inOpenShell, readmeSteps } from '../../src/testing/readme-steps.ts';
+import { withAddressesByName } from '../../src/testing/plans/planned.ts';
+import { inOpenShell, readmeSteps } from '../../src/testing/outputs/readme-steps.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { describeWith, inNetns } from './tools.ts';
 

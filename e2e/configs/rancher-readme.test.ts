@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { distributionDesign } from '../../src/testing/distribution-designs.ts';
+import { distributionDesign } from '../../src/testing/designs/distribution-designs.ts';
 import { unpackBundle } from './bundles.ts';
 import { runProgram } from './tools.ts';
 

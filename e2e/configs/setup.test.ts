@@ -7,7 +7,7 @@ import { runnerParts, runnerScriptLines } from '../../src/bundle/runner/runner-f
 import { messageShellFunction } from '../../src/bundle/runner/texts.ts';
 import { checkedPlan } from '../../src/change/checked-plan.ts';
 import { planBundle } from '../../src/change/output/plan-bundle.ts';
-import { stackedDesign } from '../../src/testing/planned.ts';
+import { stackedDesign } from '../../src/testing/plans/planned.ts';
 import { sh } from '../../src/format/shell.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle } from './bundles.ts';

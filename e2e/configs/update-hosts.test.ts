@@ -5,8 +5,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { buildDesignBundleInSteps } from '../../src/bundle/design-bundle.ts';
 import { useNames } from '../../src/bundle/install-script/names.ts';
 import { runToEnd } from '../../src/design/model/utils/run-to-end.ts';
-import { withAddressesByName } from '../../src/testing/planned.ts';
-import { readmeSteps } from '../../src/testing/readme-steps.ts';
+import { withAddressesByName } from '../../src/testing/plans/planned.ts';
+import { readmeSteps } from '../../src/testing/outputs/readme-steps.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { describeWith, inNetns } from './tools.ts';
 

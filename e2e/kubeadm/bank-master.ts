@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
-import { bankDesign } from '../../src/testing/bank-design.ts';
+import { bankDesign } from '../../src/testing/designs/bank-design.ts';
 import { interfacesOf, unpackBundle } from '../configs/bundles.ts';
 import { inNetns, runProgram } from '../configs/tools.ts';
 import { toolsFolder } from '../lab/programs.ts';

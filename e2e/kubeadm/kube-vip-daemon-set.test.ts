@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { buildBundle } from '../../src/bundle/bundle.ts';
-import { distributionDesign } from '../../src/testing/distribution-designs.ts';
+import { distributionDesign } from '../../src/testing/designs/distribution-designs.ts';
 import { describeWith } from '../configs/tools.ts';
 import { bankMaster, isBuilt } from './bank-master.ts';
 

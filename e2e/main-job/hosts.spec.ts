@@ -1,5 +1,5 @@
 import { testIds } from '../../src/page/ui/test-ids.ts';
-import { neutralSketch } from '../../src/testing/sketch.ts';
+import { neutralSketch } from '../../src/testing/designs/sketch.ts';
 import { expectAccessible } from '../support/expect-accessible.ts';
 import { expect, test } from '../support/fixtures.ts';
 import { label, namedBy } from '../support/labels.ts';

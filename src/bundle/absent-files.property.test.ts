@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { arbitraryTopology } from '../testing/arbitrary-topology.ts';
+import { arbitraryTopology } from '../testing/generators/arbitrary-topology.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { canonicalIp, ipFamily } from '../design/model/network/ip.ts';
 import { renderMessage } from '../design/model/message.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { bankDesign } from '../testing/bank-design.ts';
+import { bankDesign } from '../testing/designs/bank-design.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { cidrContains } from '../design/model/network/ip.ts';
 import { buildBundle } from './bundle.ts';

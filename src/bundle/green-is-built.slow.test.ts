@@ -5,7 +5,7 @@ import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import type { InstallerId } from '../design/model/control-plane/installer.ts';
 import { installerIds } from '../design/model/schema/cluster.ts';
 import { buildSite, type Site } from '../design/site/site.ts';
-import { combinationsFor } from '../testing/installer-combinations.ts';
+import { combinationsFor } from '../testing/generators/installer-combinations.ts';
 import { judge } from '../verdict/judge/judge.ts';
 import { buildBundle } from './bundle.ts';
 import { completeDesign } from './complete-design.ts';

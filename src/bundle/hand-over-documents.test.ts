@@ -4,7 +4,7 @@ import { runToEnd } from '../design/model/utils/run-to-end.ts';
 import { designSummaryPage } from '../report/design-summary-page.ts';
 import { designPageFile } from '../report/page-file.ts';
 import { designReviewMarkdown } from '../report/review-report.ts';
-import { designWithInstaller } from '../testing/arbitrary-installer.ts';
+import { designWithInstaller } from '../testing/generators/arbitrary-installer.ts';
 import { topology } from '../testing/topology-builder.ts';
 import type { BundleDownload } from './config-files/download.ts';
 import { buildDesignBundleInSteps } from './design-bundle.ts';

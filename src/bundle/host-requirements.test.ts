@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { distributionDesign } from '../testing/distribution-designs.ts';
+import { distributionDesign } from '../testing/designs/distribution-designs.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { buildBundle } from './bundle.ts';
 import { hostChecksPath } from './host-checks.ts';

@@ -5,13 +5,13 @@ import { renderMessage } from '../design/model/message.ts';
 import { propertyLabels, type properties } from '../design/model/properties/registry.ts';
 import { installerIds } from '../design/model/schema/cluster.ts';
 import type { Cluster, Host, Topology } from '../design/model/topology.ts';
-import { arbitraryDesign, arbitrarySoundDesign } from '../testing/arbitrary-design.ts';
-import { countCases } from '../testing/count-cases.ts';
+import { arbitraryDesign, arbitrarySoundDesign } from '../testing/generators/arbitrary-design.ts';
+import { countCases } from '../testing/generators/count-cases.ts';
 import {
   arbitraryDistributionShape,
   chooseInstaller,
   distributionDesign,
-} from '../testing/distribution-designs.ts';
+} from '../testing/designs/distribution-designs.ts';
 import { runDiagnostics } from '../verdict/diagnostics/run.ts';
 import { buildBundle } from './bundle.ts';
 import { completeDesign } from './complete-design.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import type { InstallerId } from '../design/model/control-plane/installer.ts';
 import { renderMessage } from '../design/model/message.ts';
-import { withAddressesByName } from '../testing/planned.ts';
+import { withAddressesByName } from '../testing/plans/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { explainScenario } from '../verdict/analysis/scenario/explain-scenario.ts';
 import type { Scenario } from '../verdict/analysis/verdict.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { brokenLinks } from '../testing/markdown-links.ts';
+import { brokenLinks } from '../testing/outputs/markdown-links.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { templates } from '../design/model/templates/registry.ts';
 import { buildDesignBundle } from './design-bundle.ts';

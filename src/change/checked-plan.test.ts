@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { renderMessage } from '../design/model/message.ts';
 import { planReport, problemText } from './output/plan-report.ts';
-import { stackedDesign } from '../testing/planned.ts';
+import { stackedDesign } from '../testing/plans/planned.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { checkedPlan } from './checked-plan.ts';
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { arbitraryDesign, arbitrarySoundDesign } from '../testing/arbitrary-design.ts';
-import { arbitraryTopology } from '../testing/arbitrary-topology.ts';
-import { countCases } from '../testing/count-cases.ts';
+import { arbitraryDesign, arbitrarySoundDesign } from '../testing/generators/arbitrary-design.ts';
+import { arbitraryTopology } from '../testing/generators/arbitrary-topology.ts';
+import { countCases } from '../testing/generators/count-cases.ts';
 import { evaluateScenario } from '../verdict/analysis/evaluate.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { findIntegrityIssues } from '../design/model/parsing/integrity.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { externalDesign, planWithTexts, stackedDesign } from '../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../testing/plans/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
 import type { Topology } from '../design/model/topology.ts';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { awkwardText } from '../testing/awkward-text.ts';
+import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { printEnvFile } from './env-file.ts';
 import { isPrintable, UnprintableError } from './text.ts';
 

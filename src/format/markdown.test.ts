@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { marked, type Token, type Tokens } from 'marked';
 import { describe, expect, it } from 'vitest';
-import { awkwardText } from '../testing/awkward-text.ts';
+import { awkwardText } from '../testing/generators/awkward-text.ts';
 import {
   markdownCode,
   markdownDocument,

@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import mermaid from 'mermaid';
 import { expect, it } from 'vitest';
-import { AWKWARD_PIECES, awkwardText } from '../testing/awkward-text.ts';
-import { mermaidDb } from '../testing/mermaid-graph.ts';
+import { AWKWARD_PIECES, awkwardText } from '../testing/generators/awkward-text.ts';
+import { mermaidDb } from '../testing/imports/mermaid-graph.ts';
 import {
   mermaidIds,
   printMermaidFlowchart,

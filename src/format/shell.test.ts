@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { awkwardText } from '../testing/awkward-text.ts';
+import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { assignment, command, shellComments, hereDocument, script, sh } from './shell.ts';
 import { isPrintable, UnprintableError } from './text.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { awkwardText } from '../testing/awkward-text.ts';
+import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { fileSlug, hostnameSlug, identifierSlug, uniqueNames } from './slug.ts';
 import { utf8Length } from './text.ts';
 

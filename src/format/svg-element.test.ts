@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { awkwardText } from '../testing/awkward-text.ts';
+import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { svgElement, singleLineSvgTag, svgMarkup } from './svg-element.ts';
 
 it('writes each element on its own line, and texts that are never markup', () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { awkwardText } from '../testing/awkward-text.ts';
-import { resultOrRefusal } from '../testing/refusal.ts';
+import { awkwardText } from '../testing/generators/awkward-text.ts';
+import { resultOrRefusal } from '../testing/outputs/refusal.ts';
 import { printSystemdUnit } from './systemd-unit.ts';
 import { isPrintable, UnprintableError } from './text.ts';
 

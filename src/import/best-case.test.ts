@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import type { Topology } from '../design/model/topology.ts';
 import type { FactId } from '../design/model/provenance/unknown-facts.ts';
-import { haproxyFile, importFiles, keepalivedFile } from '../testing/imported.ts';
-import { printedVerdict } from '../testing/printed-verdict.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../testing/imports/imported.ts';
+import { printedVerdict } from '../testing/verdict/printed-verdict.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { checkDesign } from '../verdict/diagnostics/run.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readSampleDocument } from '../testing/seed-page.ts';
+import { readSampleDocument } from '../testing/imports/seed-page.ts';
 import { mermaidBlocks } from './markdown-blocks.ts';
 
 it('finds the four diagrams of the reference page with their headings', () => {

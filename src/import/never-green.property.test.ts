@@ -3,13 +3,13 @@ import { expect, it, vi } from 'vitest';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { memoizeWeak } from '../design/model/utils/memoize.ts';
 import type { Topology } from '../design/model/topology.ts';
-import { hostFilesOf, importedDesign } from '../testing/host-files.ts';
-import { collectedRuleTests } from '../testing/rule-cases.ts';
+import { hostFilesOf, importedDesign } from '../testing/imports/host-files.ts';
+import { collectedRuleTests } from '../testing/verdict/rule-cases.ts';
 import { rules } from '../verdict/diagnostics/registry.ts';
 import { judge } from '../verdict/judge/judge.ts';
 
 // With this mock, importing the tests of the rules collects their designs and runs nothing.
-vi.mock('../testing/rule-tester.ts', () => import('../testing/rule-cases.ts'));
+vi.mock('../testing/verdict/rule-tester.ts', () => import('../testing/verdict/rule-cases.ts'));
 
 import.meta.glob('../verdict/diagnostics/rules/*/*.test.ts', { eager: true });
 

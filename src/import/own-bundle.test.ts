@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import type { Topology } from '../design/model/topology.ts';
-import { hostFilesOf, importedDesign } from '../testing/host-files.ts';
+import { hostFilesOf, importedDesign } from '../testing/imports/host-files.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { judge } from '../verdict/judge/judge.ts';
 

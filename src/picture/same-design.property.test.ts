@@ -8,7 +8,7 @@ import { hasChosenAddress } from '../design/model/schema/endpoint-traits.ts';
 import { type Topology, topologySchema } from '../design/model/topology.ts';
 import { quotedLabel } from '../format/mermaid-label.ts';
 import { svgMarkup } from '../format/svg-element.ts';
-import { ordinaryDesign } from '../testing/ordinary-design.ts';
+import { ordinaryDesign } from '../testing/generators/ordinary-design.ts';
 import { judge } from '../verdict/judge/judge.ts';
 import { descriptionOf, drawPictureWithBoxes } from './drawn/draw-picture.ts';
 import { captionOf } from './files/drawn/caption.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { marked } from 'marked';
 import { describe, expect, it } from 'vitest';
-import { arbitraryBrokenTopology } from '../testing/arbitrary-broken-topology.ts';
+import { arbitraryBrokenTopology } from '../testing/generators/arbitrary-broken-topology.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { views } from '../picture/mermaid/registry.ts';
 import { isPrintable } from '../format/text.ts';

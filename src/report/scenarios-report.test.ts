@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { marked } from 'marked';
 import { describe, expect, it } from 'vitest';
-import { arbitraryBrokenTopology } from '../testing/arbitrary-broken-topology.ts';
-import { arbitraryTopology } from '../testing/arbitrary-topology.ts';
+import { arbitraryBrokenTopology } from '../testing/generators/arbitrary-broken-topology.ts';
+import { arbitraryTopology } from '../testing/generators/arbitrary-topology.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { isPrintable } from '../format/text.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';

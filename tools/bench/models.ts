@@ -1,4 +1,4 @@
-import { oracleTopology } from '../../src/testing/oracle-models.ts';
+import { oracleTopology } from '../../src/testing/verdict/oracle-models.ts';
 import { topology, type TopologyBuilder } from '../../src/testing/topology-builder.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
 

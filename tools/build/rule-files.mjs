@@ -17,9 +17,9 @@ function collectTables() {
     name: 'collect-tables',
     enforce: 'pre',
     resolveId(source) {
-      if (source === 'vitest') return path.join(ROOT, 'src/testing/no-vitest.ts');
-      if (source.endsWith('/testing/rule-tester.ts')) {
-        return path.join(ROOT, 'src/testing/rule-cases.ts');
+      if (source === 'vitest') return path.join(ROOT, 'src/testing/verdict/no-vitest.ts');
+      if (source.endsWith('/testing/verdict/rule-tester.ts')) {
+        return path.join(ROOT, 'src/testing/verdict/rule-cases.ts');
       }
       return null;
     },
@@ -46,9 +46,9 @@ export async function generateFiles() {
       .map((file) => file.replaceAll('\\', '/'))
       .filter((file) => file.endsWith('.test.ts'))
       .sort();
-    await server.ssrLoadModule('/src/testing/load-texts.ts');
+    await server.ssrLoadModule('/src/testing/texts/load-texts.ts');
     for (const file of tests) await server.ssrLoadModule(`/${RULES}/${file}`);
-    const { collectedRuleTests } = await server.ssrLoadModule('/src/testing/rule-cases.ts');
+    const { collectedRuleTests } = await server.ssrLoadModule('/src/testing/verdict/rule-cases.ts');
     const { rules } = await server.ssrLoadModule('/src/verdict/diagnostics/registry.ts');
     const { ruleHelpFiles } = await server.ssrLoadModule('/src/help/rule-pages/files.ts');
     const { jsonSchemaPath, topologyJsonSchemaText } = await server.ssrLoadModule(

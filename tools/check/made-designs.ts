@@ -10,7 +10,7 @@ import { templates } from '../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
 import { applyPaletteDrops } from '../../src/page/app/testing/apply-palette-drops.ts';
 import type { PaletteItem } from '../../src/page/store/session-store.ts';
-import { importedDesign, hostFilesOf } from '../../src/testing/host-files.ts';
+import { importedDesign, hostFilesOf } from '../../src/testing/imports/host-files.ts';
 
 // Designs as people make them: from templates, drops in any order, lists of hosts, imports with
 // files left out, and then `edit`.

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 const root = path.resolve(import.meta.dirname, '../..');
 
 /** They stand in for vitest and the rule tester while the rule pages are built. */
-const standIns = new Set(['src/testing/no-vitest.ts', 'src/testing/rule-cases.ts']);
+const standIns = new Set(['src/testing/verdict/no-vitest.ts', 'src/testing/verdict/rule-cases.ts']);
 
 /** The registry of rules and the build look for these names in many files. */
 const lookedFor = new Set(['rule', 'texts']);

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { hasAddress } from '../../../src/design/model/schema/endpoint-traits.ts';
 import { templateById } from '../../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../../src/design/model/topology.ts';
-import { bankSettings } from '../../../src/testing/bank-design.ts';
+import { bankSettings } from '../../../src/testing/designs/bank-design.ts';
 import { readLabDesign } from '../design.ts';
 import { labReleases, scriptFolder } from './cache.ts';
 import { kubeadmEtcdRelease } from '../../../src/design/model/releases/etcd.ts';

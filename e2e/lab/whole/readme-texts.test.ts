@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { promisedOutput, readmeSteps } from '../../../src/testing/readme-steps.ts';
+import { promisedOutput, readmeSteps } from '../../../src/testing/outputs/readme-steps.ts';
 import { configFilesOf } from './readme-install.ts';
 import { readWholeDesign } from './whole.ts';
 

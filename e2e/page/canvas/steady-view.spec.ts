@@ -1,5 +1,5 @@
 import { testIds } from '../../../src/page/ui/test-ids.ts';
-import { neutralSketch } from '../../../src/testing/sketch.ts';
+import { neutralSketch } from '../../../src/testing/designs/sketch.ts';
 import { expect, test } from '../../support/fixtures.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });

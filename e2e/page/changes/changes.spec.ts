@@ -2,7 +2,7 @@ import { linkTexts } from '../../../src/page/app/opening/watch-share-links.ts';
 import { rule as sharedDomain } from '../../../src/verdict/diagnostics/rules/lb/shared-domain.ts';
 import { encodeTopology } from '../../../src/design/persistence/encoded-topology.ts';
 import { writeDocument } from '../../../src/design/persistence/write-document.ts';
-import { runCommands } from '../../../src/testing/run-commands.ts';
+import { runCommands } from '../../../src/testing/edits/run-commands.ts';
 import { topology } from '../../../src/testing/topology-builder.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';

@@ -1,5 +1,5 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-import { buildWorkbook } from '../../../src/testing/workbook.ts';
+import { buildWorkbook } from '../../../src/testing/imports/workbook.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy } from '../../support/labels.ts';

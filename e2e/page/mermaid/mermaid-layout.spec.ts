@@ -6,7 +6,7 @@ import { downgradeForOldMermaid } from '../../../src/picture/files/page-text.ts'
 import { drawView, views } from '../../../src/picture/mermaid/registry.ts';
 import { guideIds, guidePrefix, titleShapeId } from '../../../src/picture/mermaid/words.ts';
 import { drawViewWithPanelOptions } from '../../../src/picture/mermaid/short-view.ts';
-import { ordinaryDesign } from '../../../src/testing/ordinary-design.ts';
+import { ordinaryDesign } from '../../../src/testing/generators/ordinary-design.ts';
 import { becomeMermaidSite, measureMermaid } from '../../support/measure-mermaid.ts';
 
 /** A page of 830 px, as on GitHub, shrinks Mermaid's letters of 16 px to 11 px at this width. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { awkwardText } from '../../testing/awkward-text.ts';
+import { awkwardText } from '../../testing/generators/awkward-text.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { CloudLoadBalancer, Topology } from '../../design/model/topology.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { InstallerId } from '../../design/model/control-plane/installer.ts';
 import type { CloudLoadBalancer, Topology } from '../../design/model/topology.ts';
 import { runToEnd } from '../../design/model/utils/run-to-end.ts';
-import { withAddressesByName } from '../../testing/planned.ts';
+import { withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import type { BundleDownload } from '../config-files/download.ts';
 import { buildDesignBundleInSteps } from '../design-bundle.ts';

@@ -2,8 +2,8 @@ import { renameSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
-import { withAddressesByName } from '../../testing/planned.ts';
-import { expectExitStatus, hostsWithHarmCheck } from '../../testing/simulated-cluster.ts';
+import { withAddressesByName } from '../../testing/plans/planned.ts';
+import { expectExitStatus, hostsWithHarmCheck } from '../../testing/hosts/simulated-cluster.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 function designOnGcp(zoneName: (name: string) => string): Topology {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { runToEnd } from '../../design/model/utils/run-to-end.ts';
-import { withAddressesByName } from '../../testing/planned.ts';
+import { withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildDesignBundleInSteps } from '../design-bundle.ts';
 import { hostsFragment, joinedHostsFragment } from '../kubernetes/node-settings.ts';

@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { hasUndrawnProxies } from '../../picture/words.ts';
-import { countCases } from '../../testing/count-cases.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
 import {
   arbitraryDistributionShape,
   distributionDesign,
-} from '../../testing/distribution-designs.ts';
+} from '../../testing/designs/distribution-designs.ts';
 import { buildBundle } from '../bundle.ts';
 import { blockerOf } from '../../verdict/judge/judge.ts';
 

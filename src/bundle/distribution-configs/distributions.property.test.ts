@@ -3,13 +3,13 @@ import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { arbitraryLikelyDesign } from '../../testing/arbitrary-installer.ts';
-import { countCases } from '../../testing/count-cases.ts';
+import { arbitraryLikelyDesign } from '../../testing/generators/arbitrary-installer.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
 import {
   arbitraryDistributionShape,
   chooseInstaller,
   distributionDesign,
-} from '../../testing/distribution-designs.ts';
+} from '../../testing/designs/distribution-designs.ts';
 import { diagnosticTextsOf } from '../../verdict/diagnostics/render.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { buildBundle, exporterFailed } from '../bundle.ts';

@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 import { connectionCsv } from '../../report/connection-table.ts';
-import { distributionDesign, type DistributionShape } from '../../testing/distribution-designs.ts';
+import {
+  distributionDesign,
+  type DistributionShape,
+} from '../../testing/designs/distribution-designs.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { buildDesignBundle } from '../design-bundle.ts';

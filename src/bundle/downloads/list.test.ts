@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { bankDesign } from '../../testing/bank-design.ts';
+import { bankDesign } from '../../testing/designs/bank-design.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildBundle } from '../bundle.ts';
 import { hostPreamble } from '../install-script/host-script.ts';

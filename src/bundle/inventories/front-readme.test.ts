@@ -1,10 +1,13 @@
 import { expect, it } from 'vitest';
 import type { InstallerId } from '../../design/model/control-plane/installer.ts';
-import { designWithInstaller, withTcpChecks } from '../../testing/arbitrary-installer.ts';
-import { withAddressesByName } from '../../testing/planned.ts';
+import {
+  designWithInstaller,
+  withTcpChecks,
+} from '../../testing/generators/arbitrary-installer.ts';
+import { withAddressesByName } from '../../testing/plans/planned.ts';
 import { TopologyBuilder, topology } from '../../testing/topology-builder.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
-import { printedVerdict } from '../../testing/printed-verdict.ts';
+import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 

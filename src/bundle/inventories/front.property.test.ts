@@ -14,7 +14,7 @@ import {
   kubeadmCommand,
   withImportedVariants,
   withTcpChecks,
-} from '../../testing/arbitrary-installer.ts';
+} from '../../testing/generators/arbitrary-installer.ts';
 import { exporterFailed } from '../bundle.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 import { installFunctions } from '../install-script/install-functions.ts';

@@ -3,7 +3,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { connectionCsv } from '../../report/connection-table.ts';
 import { networkConnectionsOf } from '../../report/connections.ts';
 import { defaultCniName } from '../../design/model/control-plane/installer.ts';
-import { distributionDesign } from '../../testing/distribution-designs.ts';
+import { distributionDesign } from '../../testing/designs/distribution-designs.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 
 it.each([

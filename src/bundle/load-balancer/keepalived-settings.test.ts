@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { problemTexts } from '../../testing/problem-texts.ts';
+import { problemTexts } from '../../testing/verdict/problem-texts.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import type { LoadBalancer, Topology, VipEndpoint } from '../../design/model/topology.ts';
 import { buildBundle } from '../bundle.ts';

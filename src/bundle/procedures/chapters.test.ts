@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
-import { chainShellBlocks, runbookShellBlocks } from '../../testing/chapter-blocks.ts';
-import { stackedDesign } from '../../testing/planned.ts';
+import { chainShellBlocks, runbookShellBlocks } from '../../testing/outputs/chapter-blocks.ts';
+import { stackedDesign } from '../../testing/plans/planned.ts';
 import { buildBundle } from '../bundle.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'chapters-'));

@@ -7,7 +7,7 @@ import { planBundle } from '../../change/output/plan-bundle.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Cluster, Topology } from '../../design/model/topology.ts';
 import { buildSite } from '../../design/site/site.ts';
-import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 import { buildBundle } from '../bundle.ts';
 import { sshHelperFiles } from './on-script.ts';
 import { onHost } from '../shell/remote.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withAddressesByName } from '../../testing/planned.ts';
+import { withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { buildBundle } from '../bundle.ts';

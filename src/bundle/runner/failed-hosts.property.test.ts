@@ -4,7 +4,7 @@ import {
   hostsWithHarmCheck,
   shopDesign,
   type SimulatedHosts,
-} from '../../testing/simulated-cluster.ts';
+} from '../../testing/hosts/simulated-cluster.ts';
 
 /** Runs step 0 with `lines` as its check. Returns the lines that the script prints about the failure. */
 function failureOf(hosts: SimulatedHosts, lines: readonly string[]): string[] {

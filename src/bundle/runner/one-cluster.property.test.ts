@@ -6,7 +6,7 @@ import {
   hostsWithHarmCheck,
   installedHosts,
   type SimulatedHosts,
-} from '../../testing/simulated-cluster.ts';
+} from '../../testing/hosts/simulated-cluster.ts';
 
 const anyNumber = fc.noBias(fc.nat(999));
 /** Generates one run of `setup.sh`: its options, and the hosts that are reinstalled after it. */

@@ -10,7 +10,7 @@ import {
   setupStepNumber,
   hostsWithHarmCheck,
   type SimulatedHosts,
-} from '../../testing/simulated-cluster.ts';
+} from '../../testing/hosts/simulated-cluster.ts';
 
 const yes = { input: 'yes\n' };
 const named = { input: 'shop\n' };

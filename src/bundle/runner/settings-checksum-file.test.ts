@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { shopDesign } from '../../testing/simulated-cluster.ts';
+import { shopDesign } from '../../testing/hosts/simulated-cluster.ts';
 import { settingsChecksumFile } from './settings-checksum-file.ts';
 
 const checksumTextOf = (design: Topology): string =>

@@ -5,15 +5,15 @@ import {
   changeSituations,
   setupSituations,
   type RunnerSituation,
-} from '../../testing/runner-situations.ts';
+} from '../../testing/hosts/runner-situations.ts';
 import {
   expectExitStatus,
   shopDesign,
   setupStepNumber,
   type SimulatedHosts,
-} from '../../testing/simulated-cluster.ts';
-import { simulatedHosts } from '../../testing/simulated-hosts.ts';
-import { saveState } from '../../testing/simulated-state.ts';
+} from '../../testing/hosts/simulated-cluster.ts';
+import { simulatedHosts } from '../../testing/hosts/simulated-hosts.ts';
+import { saveState } from '../../testing/hosts/simulated-state.ts';
 import { runnerParts, runnerScriptLines } from './runner-files.ts';
 
 /**

@@ -5,7 +5,7 @@ import {
   externalDesign,
   planWithTexts,
   stackedDesign,
-} from '../../testing/planned.ts';
+} from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildBundle } from '../bundle.ts';
 import type { Topology } from '../../design/model/topology.ts';

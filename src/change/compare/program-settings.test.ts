@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { stackedDesign } from '../../testing/planned.ts';
-import { replayPlan } from '../../testing/replay-plan.ts';
+import { stackedDesign } from '../../testing/plans/planned.ts';
+import { replayPlan } from '../../testing/plans/replay-plan.ts';
 import { planChange } from '../make-plan.ts';
 
 it('restarts the masters for a changed feature gate', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import type { Cluster, Topology } from '../../design/model/topology.ts';
 import { treatments, type SettingWith } from './setting-treatments.ts';

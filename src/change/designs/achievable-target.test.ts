@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 
 it('skips what only a new cluster can have, says why, and plans the rest', () => {
   const to = stackedDesign(5);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { buildBundle } from '../../bundle/bundle.ts';
-import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 
 it('has files only for external members, throughout a move to them', () => {
   const from = stackedDesign(2);

@@ -3,7 +3,7 @@ import { DesignDraft } from '../../design/commands/draft.ts';
 import { makeEtcdExternal } from '../../design/commands/layers/etcd-placement.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 import { checkedPlan } from '../checked-plan.ts';
 import { inferRunningDesign, hostListAsRunningDesign } from './infer-running-design.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planWithTexts } from '../../testing/planned.ts';
+import { planWithTexts } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 it('changes no host for other devices or another takeover time', () => {

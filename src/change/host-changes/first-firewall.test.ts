@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { firewallUnit } from '../../bundle/firewall.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { hostsForPlan, type HostOrigin } from '../../testing/plan-hosts.ts';
-import { withAddressesByName } from '../../testing/planned.ts';
+import { hostsForPlan, type HostOrigin } from '../../testing/hosts/plan-hosts.ts';
+import { withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 function design(masters: number, { workers = 0, hostFirewall = true } = {}): Topology {

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
-import { countCases } from '../../testing/count-cases.ts';
-import { hostsForPlan, type HostOrigin } from '../../testing/plan-hosts.ts';
-import { withAddressesByName } from '../../testing/planned.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { hostsForPlan, type HostOrigin } from '../../testing/hosts/plan-hosts.ts';
+import { withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 interface Shape {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { stackedDesign } from '../../testing/planned.ts';
+import { stackedDesign } from '../../testing/plans/planned.ts';
 import { checkedPlan } from '../checked-plan.ts';
 import { planText } from '../output/plan-report.ts';
 

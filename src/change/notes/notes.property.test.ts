@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildDesignBundle } from '../../bundle/design-bundle.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
-import { arbitraryNotes } from '../../testing/arbitrary-notes.ts';
-import { awkwardText } from '../../testing/awkward-text.ts';
-import { stackedDesign } from '../../testing/planned.ts';
-import { printedVerdict } from '../../testing/printed-verdict.ts';
+import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
+import { arbitraryNotes } from '../../testing/generators/arbitrary-notes.ts';
+import { awkwardText } from '../../testing/generators/awkward-text.ts';
+import { stackedDesign } from '../../testing/plans/planned.ts';
+import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { planChange } from '../make-plan.ts';
 
 const notes = arbitraryNotes(awkwardText());

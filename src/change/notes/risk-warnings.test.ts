@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withAddressesByName, planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { withAddressesByName, planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 it('names hosts that the API cannot lose while another one is away', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { planWithTexts, withAddressesByName } from '../../testing/planned.ts';
+import { planWithTexts, withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 /** A design with one load balancer, lb-1, at 10.0.0.11. */

@@ -6,9 +6,9 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { unfilledValuesOf } from '../../design/site/open-values.ts';
-import { importFiles } from '../../testing/imported.ts';
-import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+import { importFiles } from '../../testing/imports/imported.ts';
+import { planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 const inventory =

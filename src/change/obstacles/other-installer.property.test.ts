@@ -6,7 +6,7 @@ import {
   designWithInstaller,
   withTcpChecks,
   kubeadmCommand,
-} from '../../testing/arbitrary-installer.ts';
+} from '../../testing/generators/arbitrary-installer.ts';
 import { checkedPlan } from '../checked-plan.ts';
 import { planReport } from '../output/plan-report.ts';
 

@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
-import { designWithInstaller, withTcpChecks } from '../../testing/arbitrary-installer.ts';
-import { stackedDesign, planWithTexts, withAddressesByName } from '../../testing/planned.ts';
+import {
+  designWithInstaller,
+  withTcpChecks,
+} from '../../testing/generators/arbitrary-installer.ts';
+import { stackedDesign, planWithTexts, withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { checkedPlan } from '../checked-plan.ts';
 import { planBundle } from '../output/plan-bundle.ts';

@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest';
-import { installedHosts, expectExitStatus, shopDesign } from '../../testing/simulated-cluster.ts';
+import {
+  installedHosts,
+  expectExitStatus,
+  shopDesign,
+} from '../../testing/hosts/simulated-cluster.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { checkedPlan } from '../checked-plan.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
-import { withAddressesByName, stackedDesign, externalDesign } from '../../testing/planned.ts';
+import { withAddressesByName, stackedDesign, externalDesign } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { checkedPlan } from '../checked-plan.ts';
 import { planBundle } from './plan-bundle.ts';

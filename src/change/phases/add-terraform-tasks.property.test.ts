@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { planWithTexts, withAddressesByName } from '../../testing/planned.ts';
+import { planWithTexts, withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import type { PlanItem } from '../change-plan.ts';
 import { checkedPlan } from '../checked-plan.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { designFromRoles, type CastRole } from '../../testing/cast-design.ts';
-import { planWithTexts } from '../../testing/planned.ts';
-import { replayPlan } from '../../testing/replay-plan.ts';
+import { designFromRoles, type CastRole } from '../../testing/generators/cast-design.ts';
+import { planWithTexts } from '../../testing/plans/planned.ts';
+import { replayPlan } from '../../testing/plans/replay-plan.ts';
 
 const [M, W, E, L] = ['master', 'worker', 'etcd', 'balancer'] as const;
 const LW = 'balancing worker';

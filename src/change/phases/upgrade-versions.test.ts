@@ -4,7 +4,7 @@ import {
   planWithTexts,
   stackedDesign,
   withAddressesByName,
-} from '../../testing/planned.ts';
+} from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { newestEtcdPatch } from '../../design/model/releases/etcd.ts';
 import type { Cluster, EtcdCluster, Topology } from '../../design/model/topology.ts';

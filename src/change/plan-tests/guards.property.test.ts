@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
-import { withAddressesByName } from '../../testing/planned.ts';
-import { expectExitStatus, hostsWithHarmCheck } from '../../testing/simulated-cluster.ts';
+import { withAddressesByName } from '../../testing/plans/planned.ts';
+import { expectExitStatus, hostsWithHarmCheck } from '../../testing/hosts/simulated-cluster.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { checkedPlan } from '../checked-plan.ts';
 import { planBundle } from '../output/plan-bundle.ts';

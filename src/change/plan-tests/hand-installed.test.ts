@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
-import { designFromRoles } from '../../testing/cast-design.ts';
-import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
-import { remoteCommands } from '../../testing/replay-checks.ts';
+import { designFromRoles } from '../../testing/generators/cast-design.ts';
+import { planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
+import { remoteCommands } from '../../testing/plans/replay-checks.ts';
 import { filesOfHost } from '../compare/host-files.ts';
 import { auditPolicyFile } from '../../design/site/api-server-settings.ts';
 

@@ -9,12 +9,15 @@ import type { BundleFile } from '../../bundle/exporter.ts';
 import { installerIds } from '../../design/model/schema/cluster.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { runToEnd } from '../../design/model/utils/run-to-end.ts';
-import { arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
-import { designWithInstaller, withTcpChecks } from '../../testing/arbitrary-installer.ts';
-import { bankDesign, bankSettings } from '../../testing/bank-design.ts';
-import { countCases } from '../../testing/count-cases.ts';
-import { distributionDesign } from '../../testing/distribution-designs.ts';
-import { externalDesign, stackedDesign } from '../../testing/planned.ts';
+import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
+import {
+  designWithInstaller,
+  withTcpChecks,
+} from '../../testing/generators/arbitrary-installer.ts';
+import { bankDesign, bankSettings } from '../../testing/designs/bank-design.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { distributionDesign } from '../../testing/designs/distribution-designs.ts';
+import { externalDesign, stackedDesign } from '../../testing/plans/planned.ts';
 import { checkedPlan } from '../checked-plan.ts';
 import { planBundle } from '../output/plan-bundle.ts';
 

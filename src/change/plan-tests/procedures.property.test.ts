@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildDesignBundle } from '../../bundle/design-bundle.ts';
 import { kubeVipManifest } from '../../bundle/shell/remote.ts';
-import { countCases } from '../../testing/count-cases.ts';
-import { planWithTexts, withAddressesByName } from '../../testing/planned.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { planWithTexts, withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 const kubeVipDesigns = fc

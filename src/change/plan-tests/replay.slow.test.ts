@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
-import { arbitraryCast, designFromRoles } from '../../testing/cast-design.ts';
-import { withAddressesByName } from '../../testing/planned.ts';
-import { replayPlan } from '../../testing/replay-plan.ts';
+import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
+import { arbitraryCast, designFromRoles } from '../../testing/generators/cast-design.ts';
+import { withAddressesByName } from '../../testing/plans/planned.ts';
+import { replayPlan } from '../../testing/plans/replay-plan.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { PlanDraft } from '../plan-draft.ts';
 import { planChange } from '../make-plan.ts';

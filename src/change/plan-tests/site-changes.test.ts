@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Cluster, Topology } from '../../design/model/topology.ts';
-import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 
 const withCluster = (patch: Partial<Cluster>, design = stackedDesign(3)): Topology => ({
   ...design,

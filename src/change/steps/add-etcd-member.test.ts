@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 
 it('joins the existing cluster as a learner that is promoted later', () => {
   const steps = planWithTexts(externalDesign(3), externalDesign(5)).steps('add-etcd-member');

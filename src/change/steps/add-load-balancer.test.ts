@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 
 it('adds the second load balancer after updating the first one', () => {
   const { titles, steps } = planWithTexts(stackedDesign(3, 1), stackedDesign(3));

@@ -4,7 +4,7 @@ import {
   planWithTexts,
   stackedDesign,
   withAddressesByName,
-} from '../../testing/planned.ts';
+} from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 it('joins through a running master, with a local etcd member', () => {

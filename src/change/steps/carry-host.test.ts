@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withAddressesByName, planWithTexts } from '../../testing/planned.ts';
+import { withAddressesByName, planWithTexts } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { checkedPlan } from '../checked-plan.ts';
 import { planBundle } from '../output/plan-bundle.ts';

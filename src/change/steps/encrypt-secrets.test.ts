@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 import type { Cluster, Topology } from '../../design/model/topology.ts';
 
 const own = { name: 'encryption-provider-config', value: '/etc/own/keys.yaml' };

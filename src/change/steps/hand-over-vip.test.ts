@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { withAddressesByName, planWithTexts, stackedDesign } from '../../testing/planned.ts';
-import { replayPlan } from '../../testing/replay-plan.ts';
+import { withAddressesByName, planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
+import { replayPlan } from '../../testing/plans/replay-plan.ts';
 
 const vip = '10.0.0.100';
 const kubeVipDesign = (masters: number, address = vip): Topology =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
-import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 
 it('updates hosts and kubeadm before new hosts are added', () => {
   const { plan, steps } = planWithTexts(stackedDesign(3), stackedDesign(5));

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import type { Cluster } from '../../design/model/topology.ts';
-import { planWithTexts, withAddressesByName } from '../../testing/planned.ts';
-import { remoteCommands } from '../../testing/replay-checks.ts';
+import { planWithTexts, withAddressesByName } from '../../testing/plans/planned.ts';
+import { remoteCommands } from '../../testing/plans/replay-checks.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 function planFor(cluster: Partial<Cluster> = {}) {

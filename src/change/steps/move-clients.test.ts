@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withAddressesByName, planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { withAddressesByName, planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { planWithTexts } from '../../testing/planned.ts';
-import { replayPlan } from '../../testing/replay-plan.ts';
+import { planWithTexts } from '../../testing/plans/planned.ts';
+import { replayPlan } from '../../testing/plans/replay-plan.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 
 const baseDesign = (masters = 3): TopologyBuilder => topology().workers(2).stacked(masters);

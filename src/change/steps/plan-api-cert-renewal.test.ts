@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 
 it('puts old and new names in the certificates, one master at a time', () => {
   const [from, to] = [stackedDesign(3), stackedDesign(3)];

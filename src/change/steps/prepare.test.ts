@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
-import { remoteCommands } from '../../testing/replay-checks.ts';
+import { remoteCommands } from '../../testing/plans/replay-checks.ts';
 import { expect, it } from 'vitest';
-import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 
 it('saves a snapshot through a running member and checks all members', () => {
   const [step] = planWithTexts(stackedDesign(3), stackedDesign(5), ['host-m1']).steps('prepare');

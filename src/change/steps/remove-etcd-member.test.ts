@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 
 it('moves the leader, removes the member, then stops it', () => {
   const { plan, steps } = planWithTexts(externalDesign(5), externalDesign(3));

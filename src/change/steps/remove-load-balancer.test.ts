@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 
 it('moves the VIP before the load balancer stops, and warns about redundancy', () => {
   const { plan, steps } = planWithTexts(stackedDesign(3), stackedDesign(3, 1));

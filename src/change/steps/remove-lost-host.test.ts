@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 it('removes member and node through running hosts', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 
 it('drains it while its API server runs, stops that, removes its member, resets it', () => {
   const [step] = planWithTexts(stackedDesign(5), stackedDesign(3)).steps('remove-master');

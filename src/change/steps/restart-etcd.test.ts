@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { externalDesign, planWithTexts } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts } from '../../testing/plans/planned.ts';
 
 it('restarts an external etcd one member at a time, waiting for all to be healthy', () => {
   const to = externalDesign(3);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { externalDesign, planWithTexts } from '../../testing/planned.ts';
+import { externalDesign, planWithTexts } from '../../testing/plans/planned.ts';
 import { newestEtcdPatch } from '../../design/model/releases/etcd.ts';
 import type { Topology } from '../../design/model/topology.ts';
 

@@ -7,7 +7,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { withoutFaults } from '../../design/model/provenance/faults.ts';
 import { topologySchema } from '../../design/model/topology.ts';
 import { designAsRunning } from '../../import/open/design-as-running.ts';
-import { haproxyFile, keepalivedFile } from '../../testing/imported.ts';
+import { haproxyFile, keepalivedFile } from '../../testing/imports/imported.ts';
 import { questionOf } from '../../verdict/unknown/questions.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 import { judge } from '../../verdict/judge/judge.ts';

@@ -7,9 +7,12 @@ import { meetsToleranceDemand } from '../../verdict/analysis/reaches.ts';
 import { verbatim } from '../../design/model/message.ts';
 import { runToEnd } from '../../design/model/utils/run-to-end.ts';
 import type { FailureDomainKind, Topology } from '../../design/model/topology.ts';
-import { arbitraryLikelyDesign, withImportedVariants } from '../../testing/arbitrary-installer.ts';
-import { countCases } from '../../testing/count-cases.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+import {
+  arbitraryLikelyDesign,
+  withImportedVariants,
+} from '../../testing/generators/arbitrary-installer.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { bestRepair } from '../../verdict/advice/advise.ts';
 import { loadBalancingChoices } from '../../verdict/advice/front-choices.ts';

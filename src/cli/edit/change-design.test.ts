@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withAddressesByName } from '../../testing/planned.ts';
+import { withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { changeDesign } from './change-design.ts';
 import type { RequestedChanges } from './changes.ts';

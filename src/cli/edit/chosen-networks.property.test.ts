@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import { cidrContains } from '../../design/model/network/ip.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { changeDesign } from './change-design.ts';
 import { messageRenderer } from './voice.ts';
 

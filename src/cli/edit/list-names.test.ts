@@ -1,8 +1,8 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { topologySchema } from '../../design/model/topology.ts';
-import { importFiles } from '../../testing/imported.ts';
-import { designFromPastedHosts, hostsAsLines } from '../../testing/pasted-rows.ts';
+import { importFiles } from '../../testing/imports/imported.ts';
+import { designFromPastedHosts, hostsAsLines } from '../../testing/edits/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { topologySchema } from '../../design/model/topology.ts';
-import { haproxyFile, keepalivedFile } from '../../testing/imported.ts';
+import { haproxyFile, keepalivedFile } from '../../testing/imports/imported.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { commandsForOfferId, listOffers, remedyId } from './offers.ts';
 import { judge } from '../../verdict/judge/judge.ts';

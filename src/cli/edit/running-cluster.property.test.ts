@@ -5,9 +5,9 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { isRunningCluster } from '../../design/model/provenance/running-cluster.ts';
 import { listedUnknownFacts, isUnknown } from '../../design/model/provenance/unknown-facts.ts';
 import { parseTopology } from '../../design/model/parsing/parse-topology.ts';
-import { countCases } from '../../testing/count-cases.ts';
-import { haproxyFile } from '../../testing/imported.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { haproxyFile } from '../../testing/imports/imported.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { questionOf } from '../../verdict/unknown/questions.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 

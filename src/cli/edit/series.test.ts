@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { unfilledValuesOf } from '../../design/site/open-values.ts';
-import { shownNames, neutralSketch, typeName } from '../../testing/sketch.ts';
+import { shownNames, neutralSketch, typeName } from '../../testing/designs/sketch.ts';
 import { changeDesign } from './change-design.ts';
 import { messageRenderer } from './voice.ts';
 

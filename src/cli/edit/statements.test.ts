@@ -5,7 +5,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { parseTopology } from '../../design/model/parsing/parse-topology.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { haproxyFile } from '../../testing/imported.ts';
+import { haproxyFile } from '../../testing/imports/imported.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 

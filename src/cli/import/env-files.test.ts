@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
 import { withEnvValues } from '../../import/open/env-values.ts';
-import { haproxyFile, keepalivedFile } from '../../testing/imported.ts';
+import { haproxyFile, keepalivedFile } from '../../testing/imports/imported.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();

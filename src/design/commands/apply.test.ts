@@ -5,7 +5,7 @@ import {
   addComponentCommand,
   linksAsText,
   runCommands as run,
-} from '../../testing/run-commands.ts';
+} from '../../testing/edits/run-commands.ts';
 import { applyCommand } from './apply.ts';
 import type { Command } from './command.ts';
 import { checkConnection } from './wiring/plan-connection.ts';

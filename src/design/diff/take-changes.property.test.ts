@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
-import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+import { arbitraryDesign } from '../../testing/generators/arbitrary-design.ts';
+import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
 import { parseTopology } from '../model/parsing/parse-topology.ts';
 import { describeChanges } from './describe-changes.ts';
 import { listChanges } from './list-changes.ts';

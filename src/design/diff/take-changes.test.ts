@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addComponentCommand, linksAsText, runCommands } from '../../testing/run-commands.ts';
+import { addComponentCommand, linksAsText, runCommands } from '../../testing/edits/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { renderMessage, verbatim } from '../model/message.ts';
 import type { Topology } from '../model/topology.ts';

@@ -2,7 +2,7 @@ import { base64urlnopad } from '@scure/base';
 import fc from 'fast-check';
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
 import { renderMessage } from '../model/message.ts';
 import { templates } from '../model/templates/registry.ts';
 import { readEncodedTopology } from './read-encoded-topology.ts';

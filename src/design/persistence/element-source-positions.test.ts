@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { stringify } from 'yaml';
 import { describe, expect, it } from 'vitest';
-import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
-import { countCases } from '../../testing/count-cases.ts';
+import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { elementCollections } from '../model/topology.ts';
 import { elementSourcePositions } from './element-source-positions.ts';

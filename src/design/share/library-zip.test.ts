@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { zipWithFalseSize } from '../../testing/zip-with-false-size.ts';
+import { zipWithFalseSize } from '../../testing/imports/zip-with-false-size.ts';
 import {
   libraryLimits,
   readLibraryZip,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imports/imported.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 
 const kubeadmFile = `apiVersion: kubeadm.k8s.io/v1beta4

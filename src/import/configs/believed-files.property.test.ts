@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { importedDesign } from '../../testing/host-files.ts';
+import { importedDesign } from '../../testing/imports/host-files.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 import type { GivenConfig } from './facts.ts';
 

@@ -4,8 +4,8 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { hasRejectedFile } from '../../design/model/provenance/left-out.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { verdictReport } from '../../report/verdict-report.ts';
-import { importedDesign } from '../../testing/host-files.ts';
-import { haproxyFile } from '../../testing/imported.ts';
+import { importedDesign } from '../../testing/imports/host-files.ts';
+import { haproxyFile } from '../../testing/imports/imported.ts';
 
 async function designOf(files: Record<string, string>, isInFolder = false): Promise<Topology> {
   const given = Object.entries(files).map(([file, text]) => ({ file, text, isInFolder }));

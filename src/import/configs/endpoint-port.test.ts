@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imports/imported.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imports/imported.ts';
 
 const kubeadmConfig = (lines: string, version = '1.35.2'): string =>
   `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v${version}\n${lines}\n`;

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { kubeVipWithoutFailover } from '../../design/model/releases/installers.ts';
-import { countCases } from '../../testing/count-cases.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
 import {
   haproxyFile,
   importFiles,
   keepalivedFile,
   summarizeImport,
-} from '../../testing/imported.ts';
-import { printedVerdict } from '../../testing/printed-verdict.ts';
+} from '../../testing/imports/imported.ts';
+import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { importClusters } from './read-configs.ts';
 
 const three = [1, 2, 3];

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { hostFilesOf, importedDesign } from '../../testing/host-files.ts';
-import { haproxyFile, importFiles, summarizeImport } from '../../testing/imported.ts';
-import { applyHostRows } from '../../testing/pasted-rows.ts';
+import { hostFilesOf, importedDesign } from '../../testing/imports/host-files.ts';
+import { haproxyFile, importFiles, summarizeImport } from '../../testing/imports/imported.ts';
+import { applyHostRows } from '../../testing/edits/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { importClusters } from './read-configs.ts';
 

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { runToEnd } from '../../design/model/utils/run-to-end.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { countCases } from '../../testing/count-cases.ts';
-import { haproxyFile, importFiles } from '../../testing/imported.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { haproxyFile, importFiles } from '../../testing/imports/imported.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
 import { etcdPlacementOffers } from '../../design/commands/offers/families/etcd-placement.ts';
-import { applyEachOffer } from '../../testing/offered.ts';
+import { applyEachOffer } from '../../testing/edits/offered.ts';
 import { hasUnacceptableDrawback } from '../../verdict/advice/never-traded.ts';
 
 const three = [1, 2, 3];

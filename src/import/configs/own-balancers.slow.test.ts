@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
+import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
 import { buildBundle } from '../../bundle/bundle.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { loadBalancerSettings } from '../../design/model/load-balancing/load-balancer-settings.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
-import { bankDesign } from '../../testing/bank-design.ts';
+import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
+import { bankDesign } from '../../testing/designs/bank-design.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildBundle, type Bundle } from '../../bundle/bundle.ts';
 import { renderMessage } from '../../design/model/message.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imports/imported.ts';
 import { applyFix } from '../../verdict/diagnostics/fix.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { questionOf } from '../../verdict/unknown/questions.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { inEnglish } from '../../testing/tell-scenario.ts';
+import { inEnglish } from '../../testing/verdict/tell-scenario.ts';
 import { explainScenario } from '../../verdict/analysis/scenario/explain-scenario.ts';
 import { renderDiagnostic } from '../../verdict/diagnostics/render.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';

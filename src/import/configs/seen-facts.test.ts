@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { countCases } from '../../testing/count-cases.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
 import {
   haproxyFile,
   importFiles,
   keepalivedFile,
   summarizeImport,
-} from '../../testing/imported.ts';
-import { printedVerdict } from '../../testing/printed-verdict.ts';
+} from '../../testing/imports/imported.ts';
+import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 import { importConfigs } from './read-configs.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { importFiles, keepalivedFile } from '../../testing/imported.ts';
+import { importFiles, keepalivedFile } from '../../testing/imports/imported.ts';
 
 /** The notes of an import, or its refusal. */
 const notesOrError = (text: string): Promise<string> =>

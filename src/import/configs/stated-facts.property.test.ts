@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { etcdAccessOf, indexTopology } from '../../design/graph/topology-index.ts';
-import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imports/imported.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { matchingReaderIds } from './read-configs.ts';
 import { bestRepair } from '../../verdict/advice/advise.ts';

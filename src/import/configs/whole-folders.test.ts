@@ -4,7 +4,7 @@ import {
   importFiles,
   keepalivedFile,
   summarizeImport,
-} from '../../testing/imported.ts';
+} from '../../testing/imports/imported.ts';
 import { importClusters, isConfig } from './read-configs.ts';
 
 const threeMasters = ['m1 10.0.0.11', 'm2 10.0.0.12', 'm3 10.0.0.13'];

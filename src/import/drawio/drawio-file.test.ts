@@ -1,7 +1,7 @@
 import { base64 } from '@scure/base';
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { summarizeImport } from '../../testing/imported.ts';
+import { summarizeImport } from '../../testing/imports/imported.ts';
 import { withPngText } from '../../format/png-text.ts';
 import { extractDrawioXml, importDrawio } from './drawio-file.ts';
 

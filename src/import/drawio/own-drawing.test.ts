@@ -5,7 +5,7 @@ import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { writeDrawio } from '../../picture/files/drawn/drawio.ts';
 import { preparePictureExport } from '../../picture/files/drawn/prepare-picture-export.ts';
-import { hostileDesign, quickPainter } from '../../testing/doc-job.ts';
+import { hostileDesign, quickPainter } from '../../testing/outputs/doc-job.ts';
 import { readPictureFile } from '../open/picture-file.ts';
 import { importDrawio } from './drawio-file.ts';
 

@@ -4,7 +4,7 @@ import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { domainChain, hostOf, indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { drawViewWithPanelOptions } from '../../picture/mermaid/short-view.ts';
-import { designFromPastedHosts } from '../../testing/pasted-rows.ts';
+import { designFromPastedHosts } from '../../testing/edits/pasted-rows.ts';
 import { readFlowchart } from './read-flowchart.ts';
 
 const lists = fc

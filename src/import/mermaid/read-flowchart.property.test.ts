@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { awkwardText } from '../../testing/awkward-text.ts';
+import { awkwardText } from '../../testing/generators/awkward-text.ts';
 import { parseTopology } from '../../design/model/parsing/parse-topology.ts';
 import type { Flowchart } from '../flowchart.ts';
 import { readFlowchart } from './read-flowchart.ts';

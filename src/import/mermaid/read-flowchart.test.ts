@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
-import { readSampleDocument } from '../../testing/seed-page.ts';
+import { readSampleDocument } from '../../testing/imports/seed-page.ts';
 import { languages, renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { ImportedDesign } from '../importer.ts';

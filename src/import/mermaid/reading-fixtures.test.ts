@@ -4,7 +4,7 @@ import {
   loadMermaidFixtures,
   elementCountsText,
   type ReadingFixture,
-} from '../../testing/reading-fixtures.ts';
+} from '../../testing/imports/reading-fixtures.ts';
 import { languages, renderMessage } from '../../design/model/message.ts';
 import type { ImportedShape } from '../importer.ts';
 import { readFlowchart, type FlowchartReading } from './read-flowchart.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
-import { printedVerdict } from '../../testing/printed-verdict.ts';
+import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { readFlowchart } from './read-flowchart.ts';

@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { zipWithFalseSize } from '../../testing/zip-with-false-size.ts';
+import { zipWithFalseSize } from '../../testing/imports/zip-with-false-size.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { looksLikeZip, maxTopologyBytes, readBundleZip } from './bundle-zip.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runCommands } from '../../testing/run-commands.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { listChanges } from '../../design/diff/list-changes.ts';
 import { buildBundle } from '../../bundle/bundle.ts';
 import { importConfigs, isConfig } from '../configs/read-configs.ts';

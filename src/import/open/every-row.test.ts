@@ -4,14 +4,14 @@ import { blankTopology } from '../../design/model/blank-topology.ts';
 import { devicesIn } from '../../design/model/load-balancing/devices.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { countCases } from '../../testing/count-cases.ts';
-import { importFiles, summarizeImport } from '../../testing/imported.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { importFiles, summarizeImport } from '../../testing/imports/imported.ts';
 import {
   hostsAsLines,
   designFromPastedHosts,
   applyHostRows,
   pasteHostList,
-} from '../../testing/pasted-rows.ts';
+} from '../../testing/edits/pasted-rows.ts';
 import { hostListAsNewDesign } from './list-as-drawing.ts';
 import { candidatesOf, readAnyFile } from './read-any-file.ts';
 

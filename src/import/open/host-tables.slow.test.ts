@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
-import { summarizeImport } from '../../testing/imported.ts';
-import { planHostImport } from '../../testing/pasted-rows.ts';
+import { summarizeImport } from '../../testing/imports/imported.ts';
+import { planHostImport } from '../../testing/edits/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { readRoles } from '../../design/commands/table/words.ts';
 import { elementsToTsv } from '../../design/commands/table/write-rows.ts';

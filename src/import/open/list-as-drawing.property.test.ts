@@ -6,7 +6,7 @@ import {
   designFromPastedHosts,
   applyHostRows,
   parsePastedTable,
-} from '../../testing/pasted-rows.ts';
+} from '../../testing/edits/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { importConfigs } from '../configs/read-configs.ts';
 import { hostListAsNewDesign } from './list-as-drawing.ts';

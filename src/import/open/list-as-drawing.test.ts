@@ -8,9 +8,13 @@ import { inLanguage, renderMessage } from '../../design/model/message.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { unfilledValuesOf } from '../../design/site/open-values.ts';
-import { hostsAsLines, designFromPastedHosts, parseHostRows } from '../../testing/pasted-rows.ts';
+import {
+  hostsAsLines,
+  designFromPastedHosts,
+  parseHostRows,
+} from '../../testing/edits/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { buildWorkbook } from '../../testing/workbook.ts';
+import { buildWorkbook } from '../../testing/imports/workbook.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { importConfigs } from '../configs/read-configs.ts';
 import { hostListAsNewDesign } from './list-as-drawing.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { planTablePaste } from '../../design/commands/table/plan-table.ts';
 import { readTable } from '../../design/commands/table/read-table.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { designFromPastedHosts } from '../../testing/pasted-rows.ts';
+import { designFromPastedHosts } from '../../testing/edits/pasted-rows.ts';
 import { parseHostList } from '../configs/tools/read-list.ts';
 
 const designFromHostList = (text: string) =>

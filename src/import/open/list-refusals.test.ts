@@ -10,7 +10,7 @@ import {
   parsePastedTable,
   applyHostRows,
   designFromPastedHosts,
-} from '../../testing/pasted-rows.ts';
+} from '../../testing/edits/pasted-rows.ts';
 import { placeHostsByCells } from '../../verdict/unknown/cell-locations.ts';
 
 const empty = blankTopology();

@@ -1,7 +1,7 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { summarizeImport } from '../../testing/imported.ts';
-import { buildWorkbook } from '../../testing/workbook.ts';
+import { summarizeImport } from '../../testing/imports/imported.ts';
+import { buildWorkbook } from '../../testing/imports/workbook.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { candidatesOf, hasKnownFormat, readAnyFile } from './read-any-file.ts';
 

@@ -12,8 +12,8 @@ import {
   applyHostRows,
   pasteHostList,
   parsePastedTable,
-} from '../../testing/pasted-rows.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+} from '../../testing/edits/pasted-rows.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 
 const empty = blankTopology();
 

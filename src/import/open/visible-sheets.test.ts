@@ -1,8 +1,8 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
-import { summarizeImport } from '../../testing/imported.ts';
-import { buildWorkbook } from '../../testing/workbook.ts';
+import { summarizeImport } from '../../testing/imports/imported.ts';
+import { buildWorkbook } from '../../testing/imports/workbook.ts';
 import { readAnyFile, candidatesOf } from './read-any-file.ts';
 
 const Hosts = [

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { textsInFolder, importFiles } from '../../testing/imported.ts';
+import { textsInFolder, importFiles } from '../../testing/imports/imported.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { describeState, describeTolerances } from '../../verdict/analysis/describe.ts';
 import { fullVerdictText } from '../../verdict/statement/statement.ts';

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
 import { type Topology } from '../../design/model/topology.ts';
-import { bankDesign } from '../../testing/bank-design.ts';
-import { FolderHosts, type Collected } from '../../testing/folder-hosts.ts';
-import { withAddressesByName } from '../../testing/planned.ts';
+import { bankDesign } from '../../testing/designs/bank-design.ts';
+import { FolderHosts, type Collected } from '../../testing/hosts/folder-hosts.ts';
+import { withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { importConfigs, type GivenConfig } from '../configs/read-configs.ts';
 import { compareRunning } from '../open/compare-running.ts';

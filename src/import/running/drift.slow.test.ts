@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
-import { FolderHosts } from '../../testing/folder-hosts.ts';
+import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
+import { FolderHosts } from '../../testing/hosts/folder-hosts.ts';
 import { compareRunning } from '../open/compare-running.ts';
 
 interface Change {

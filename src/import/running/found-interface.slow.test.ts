@@ -3,7 +3,7 @@ import { planChange } from '../../change/make-plan.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { interfaceComments } from '../../design/site/found-interface.ts';
 import { unfilledValuesOf } from '../../design/site/open-values.ts';
-import { importedDesign } from '../../testing/host-files.ts';
+import { importedDesign } from '../../testing/imports/host-files.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { compareHosts } from './compare-hosts.ts';
 import { expectedInstalledFiles } from './designed-files.ts';

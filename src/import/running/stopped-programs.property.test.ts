@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
-import { countCases } from '../../testing/count-cases.ts';
-import { FolderHosts } from '../../testing/folder-hosts.ts';
-import { summarizeImport } from '../../testing/imported.ts';
-import { withAddressesByName } from '../../testing/planned.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { FolderHosts } from '../../testing/hosts/folder-hosts.ts';
+import { summarizeImport } from '../../testing/imports/imported.ts';
+import { withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { explainScenario } from '../../verdict/analysis/scenario/explain-scenario.ts';
 import { importConfigs } from '../configs/read-configs.ts';

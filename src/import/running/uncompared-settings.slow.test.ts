@@ -10,7 +10,7 @@ import {
   type PropertyOwner,
 } from '../../design/model/properties/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { externalDesign, stackedDesign, withAddressesByName } from '../../testing/planned.ts';
+import { externalDesign, stackedDesign, withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { compareHosts } from './compare-hosts.ts';
 import { uncomparedSettings } from './uncompared-settings.ts';

@@ -4,7 +4,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { drawView } from '../../picture/mermaid/registry.ts';
-import { flowchartOf, readWithMermaid } from '../../testing/flowchart-reader.ts';
+import { flowchartOf, readWithMermaid } from '../../testing/imports/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { reconcileTextEdits } from './reconcile.ts';
 

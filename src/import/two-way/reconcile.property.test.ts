@@ -1,8 +1,11 @@
 // @vitest-environment jsdom
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { arbitraryDesign, arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
-import { flowchartOf } from '../../testing/flowchart-reader.ts';
+import {
+  arbitraryDesign,
+  arbitrarySoundDesign,
+} from '../../testing/generators/arbitrary-design.ts';
+import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';
 import { applyCommand } from '../../design/commands/apply.ts';
 import type { Command } from '../../design/commands/command.ts';
 import { drawView } from '../../picture/mermaid/registry.ts';

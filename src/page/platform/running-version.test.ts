@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { stackedDesign } from '../../testing/planned.ts';
+import { stackedDesign } from '../../testing/plans/planned.ts';
 import { newVersion } from './new-version.ts';
 import { likelyRunningVersion, pastedVersion } from './running-version.ts';
 

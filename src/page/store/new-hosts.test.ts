@@ -6,7 +6,7 @@ import { planCopy } from '../../design/commands/parts/plan-paste.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { isExample } from '../../design/model/provenance/example-values.ts';
 import { hasSuggestedName } from '../../design/model/provenance/suggested-names.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { planPaletteDrop } from './plan-palette-drop.ts';
 

@@ -5,8 +5,8 @@ import {
   withExampleValues,
 } from '../../design/model/provenance/example-values.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { designFromPastedHosts } from '../../testing/pasted-rows.ts';
-import { pictureBoundingBoxes } from '../../testing/picture-shapes.ts';
+import { designFromPastedHosts } from '../../testing/edits/pasted-rows.ts';
+import { pictureBoundingBoxes } from '../../testing/outputs/picture-shapes.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { drawPicture } from './draw-picture.ts';
 

@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
-import { withImportedVariants } from '../../testing/arbitrary-installer.ts';
-import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
-import { countCases } from '../../testing/count-cases.ts';
-import { pictureDesigns } from '../../testing/picture-designs.ts';
+import { arbitraryDesign } from '../../testing/generators/arbitrary-design.ts';
+import { withImportedVariants } from '../../testing/generators/arbitrary-installer.ts';
+import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { pictureDesigns } from '../../testing/designs/picture-designs.ts';
 import {
   linesCoincide,
   lineCrossesArea,
   areasOverlap,
   pictureBoundingBoxes,
   type Area,
-} from '../../testing/picture-shapes.ts';
+} from '../../testing/outputs/picture-shapes.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { svgMarkup, type SvgElement } from '../../format/svg-element.ts';
 import { explainScenario } from '../../verdict/analysis/scenario/explain-scenario.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
-import { pictureDesigns } from '../../testing/picture-designs.ts';
-import { lineCrossesArea, pictureBoundingBoxes } from '../../testing/picture-shapes.ts';
+import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
+import { pictureDesigns } from '../../testing/designs/picture-designs.ts';
+import { lineCrossesArea, pictureBoundingBoxes } from '../../testing/outputs/picture-shapes.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { svgMarkup, type SvgElement } from '../../format/svg-element.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { pictureDesigns } from '../../testing/picture-designs.ts';
+import { pictureDesigns } from '../../testing/designs/picture-designs.ts';
 import {
   lineCrossesArea,
   areasOverlap,
   pictureBoundingBoxes,
-} from '../../testing/picture-shapes.ts';
+} from '../../testing/outputs/picture-shapes.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { svgMarkup } from '../../format/svg-element.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';

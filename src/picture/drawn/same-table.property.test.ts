@@ -6,8 +6,8 @@ import { layoutTopology } from '../../design/layout/layout-topology.ts';
 import type { Rect } from '../../design/layout/rect.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { ordinaryDesign } from '../../testing/ordinary-design.ts';
-import { applyHostRows } from '../../testing/pasted-rows.ts';
+import { ordinaryDesign } from '../../testing/generators/ordinary-design.ts';
+import { applyHostRows } from '../../testing/edits/pasted-rows.ts';
 import { drawPictureWithBoxes } from './draw-picture.ts';
 import { layerLabels, type LayerLabel } from './layer-labels.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hostileDesign, stubRenderJob } from '../../testing/doc-job.ts';
+import { hostileDesign, stubRenderJob } from '../../testing/outputs/doc-job.ts';
 import { pictureFileKind, readPictureFile } from '../../import/open/picture-file.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { DocJob, FormatId } from './doc-format.ts';

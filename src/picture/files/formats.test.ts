@@ -1,11 +1,11 @@
 // @vitest-environment jsdom
 import { describe, expect, it } from 'vitest';
-import { hostileDesign, stubRenderJob } from '../../testing/doc-job.ts';
-import { mermaidDb } from '../../testing/mermaid-graph.ts';
+import { hostileDesign, stubRenderJob } from '../../testing/outputs/doc-job.ts';
+import { mermaidDb } from '../../testing/imports/mermaid-graph.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
-import { stripDesignComments } from '../../testing/strip-design-comments.ts';
+import { stripDesignComments } from '../../testing/imports/strip-design-comments.ts';
 import { readDesignComment } from '../mermaid/design-comment.ts';
 import { formatIds, type DocJob, type FormatId } from './doc-format.ts';
 import { downgradeForOldMermaid } from './page-text.ts';

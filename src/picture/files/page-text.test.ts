@@ -1,9 +1,9 @@
 // @vitest-environment jsdom
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
-import { stubRenderJob } from '../../testing/doc-job.ts';
-import { flowchartOf } from '../../testing/flowchart-reader.ts';
+import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
+import { stubRenderJob } from '../../testing/outputs/doc-job.ts';
+import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { drawView } from '../mermaid/registry.ts';
 import { viewIds } from '../mermaid/view.ts';

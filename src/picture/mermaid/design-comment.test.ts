@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
-import { flowchartOf } from '../../testing/flowchart-reader.ts';
+import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
+import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { diagramLimits } from './drawing.ts';
 import { drawView, viewOf } from './registry.ts';
@@ -12,7 +12,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
-import { stripDesignComments } from '../../testing/strip-design-comments.ts';
+import { stripDesignComments } from '../../testing/imports/strip-design-comments.ts';
 import { designCommentLines, readDesignComment, appendDesignComment } from './design-comment.ts';
 
 function drawWithAndWithoutDesign(

@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { awkwardText } from '../../testing/awkward-text.ts';
-import { mermaidDb } from '../../testing/mermaid-graph.ts';
+import { awkwardText } from '../../testing/generators/awkward-text.ts';
+import { mermaidDb } from '../../testing/imports/mermaid-graph.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import {

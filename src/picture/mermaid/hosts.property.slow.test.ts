@@ -6,9 +6,9 @@ import { domainChain, indexTopology } from '../../design/graph/topology-index.ts
 import { shortHostName } from '../../design/layout/short-names.ts';
 import { detailLevels, groupings, type Topology } from '../../design/model/topology.ts';
 import { readFlowchart } from '../../import/mermaid/read-flowchart.ts';
-import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
-import { flowchartOf } from '../../testing/flowchart-reader.ts';
-import { ordinaryDesign } from '../../testing/ordinary-design.ts';
+import { arbitraryDesign } from '../../testing/generators/arbitrary-design.ts';
+import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';
+import { ordinaryDesign } from '../../testing/generators/ordinary-design.ts';
 import { drawView } from './registry.ts';
 import { drawViewWithPanelOptions } from './short-view.ts';
 import { viewIds } from './view.ts';

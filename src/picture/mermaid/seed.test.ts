@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import mermaid from 'mermaid';
 import { describe, expect, it } from 'vitest';
-import { mermaidGraph } from '../../testing/mermaid-graph.ts';
-import { sampleDocumentDiagrams, readSampleDocument } from '../../testing/seed-page.ts';
+import { mermaidGraph } from '../../testing/imports/mermaid-graph.ts';
+import { sampleDocumentDiagrams, readSampleDocument } from '../../testing/imports/seed-page.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { createFlowchartParser } from '../../import/mermaid/flowchart-parser.ts';
 import { importMermaidFile } from '../../import/mermaid/mermaid-file.ts';

@@ -8,8 +8,8 @@ import { notesWithoutSecrets } from '../../design/model/secrets/notes-without-se
 import type { Topology } from '../../design/model/topology.ts';
 import { extractNoteShapes } from '../../import/mermaid/flowchart-notes.ts';
 import { readFlowchart } from '../../import/mermaid/read-flowchart.ts';
-import { awkwardText } from '../../testing/awkward-text.ts';
-import { flowchartOf } from '../../testing/flowchart-reader.ts';
+import { awkwardText } from '../../testing/generators/awkward-text.ts';
+import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { devicesIn } from '../../design/model/load-balancing/devices.ts';
 import { downgradeForOldMermaid } from '../files/page-text.ts';

@@ -3,7 +3,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { lossAcceptanceOf } from '../../verdict/advice/accept-loss.ts';
 import { captionOf } from '../files/drawn/caption.ts';
 import { drawViewWithPanelOptions } from './short-view.ts';

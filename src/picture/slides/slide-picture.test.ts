@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
-import { countCases } from '../../testing/count-cases.ts';
+import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { svgMarkup, type SvgElement } from '../../format/svg-element.ts';
 import { parseSvg } from '../../format/svg-tree.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
-import { countCases } from '../../testing/count-cases.ts';
+import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';

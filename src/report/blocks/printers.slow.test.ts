@@ -4,7 +4,7 @@ import { marked } from 'marked';
 import { describe, expect, it } from 'vitest';
 import { languages, message } from '../../design/model/message.ts';
 import { isPrintable, plainTextUntrimmed } from '../../format/text.ts';
-import { awkwardText } from '../../testing/awkward-text.ts';
+import { awkwardText } from '../../testing/generators/awkward-text.ts';
 import {
   untitledGroup,
   groupBlock,

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { threeMasterOffers } from '../../design/commands/offers/families/front.ts';
-import { applyEachOffer } from '../../testing/offered.ts';
+import { applyEachOffer } from '../../testing/edits/offered.ts';
 import { applyCommand } from '../../design/commands/apply.ts';
-import { printedVerdict } from '../../testing/printed-verdict.ts';
+import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { applyFix } from '../diagnostics/fix.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';

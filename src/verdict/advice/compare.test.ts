@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { arbitraryBrokenTopology } from '../../testing/arbitrary-broken-topology.ts';
-import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+import { arbitraryBrokenTopology } from '../../testing/generators/arbitrary-broken-topology.ts';
+import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { compareDesigns } from './compare.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runCommands } from '../../testing/run-commands.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { listChanges } from '../../design/diff/list-changes.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';

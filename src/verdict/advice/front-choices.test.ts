@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { FrontKind } from '../../design/commands/layers/front.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { loadBalancingChoices, type FrontChoice } from './front-choices.ts';
 

@@ -16,8 +16,8 @@ import {
   designWithInstaller,
   withTcpChecks,
   withImportedVariants,
-} from '../../testing/arbitrary-installer.ts';
-import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+} from '../../testing/generators/arbitrary-installer.ts';
+import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
 import { diagnosticTextsOf } from '../diagnostics/render.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { questionOf } from '../unknown/questions.ts';

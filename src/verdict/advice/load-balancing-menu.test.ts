@@ -3,7 +3,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { isHealthCheckedDns } from '../../design/model/load-balancing/dns-settings.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { cloudProviders } from '../../design/model/topology.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { loadBalancingMenu } from './load-balancing-menu.ts';

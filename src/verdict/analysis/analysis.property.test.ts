@@ -1,10 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { devicesOf } from '../../design/model/load-balancing/devices.ts';
-import { arbitraryDesign, arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
-import { withImportedVariants } from '../../testing/arbitrary-installer.ts';
-import { countCases } from '../../testing/count-cases.ts';
-import { naiveClusterState, naiveStateForClient } from '../../testing/naive/evaluator.ts';
+import {
+  arbitraryDesign,
+  arbitrarySoundDesign,
+} from '../../testing/generators/arbitrary-design.ts';
+import { withImportedVariants } from '../../testing/generators/arbitrary-installer.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { naiveClusterState, naiveStateForClient } from '../../testing/verdict/naive/evaluator.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { findIntegrityIssues } from '../../design/model/parsing/integrity.ts';
 import type { Topology } from '../../design/model/topology.ts';

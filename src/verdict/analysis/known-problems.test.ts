@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { printedVerdict } from '../../testing/printed-verdict.ts';
+import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../design/graph/topology-index.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { checkDesign } from './run.ts';
 
 const starts = templates

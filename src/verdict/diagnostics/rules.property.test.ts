@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { arbitraryBrokenTopology } from '../../testing/arbitrary-broken-topology.ts';
-import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
-import { countCases } from '../../testing/count-cases.ts';
+import { arbitraryBrokenTopology } from '../../testing/generators/arbitrary-broken-topology.ts';
+import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { languages } from '../../design/model/message.ts';
 import { parseTopology } from '../../design/model/parsing/parse-topology.ts';

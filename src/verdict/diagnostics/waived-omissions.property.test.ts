@@ -5,7 +5,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { verbatim } from '../../design/model/message.ts';
 import { notExportedRule, omissionsOf } from '../../design/model/requirements/waivers.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { arbitraryInstaller } from '../../testing/arbitrary-installer.ts';
+import { arbitraryInstaller } from '../../testing/generators/arbitrary-installer.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { checkDesign } from '../diagnostics/run.ts';
 import { waiveCommand } from './waive.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { environments } from '../../design/model/schema/cluster.ts';
 import { templates } from '../../design/model/templates/registry.ts';
-import { chooseInstaller } from '../../testing/distribution-designs.ts';
+import { chooseInstaller } from '../../testing/designs/distribution-designs.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { unbuildableOf } from '../judge/judge.ts';
 import { solveGoal } from './answer.ts';

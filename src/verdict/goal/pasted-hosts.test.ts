@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { virtualIps } from '../../design/graph/virtual-ips.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { conditionalVerdictText } from '../../testing/open-verdict.ts';
+import { conditionalVerdictText } from '../../testing/verdict/open-verdict.ts';
 import { chooseDesigns } from './choose.ts';
 import { describeHostRoles } from './describe-hosts.ts';
 import { mayShareNetwork, usualGoal, type Goal } from './goal.ts';

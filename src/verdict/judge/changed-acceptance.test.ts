@@ -3,7 +3,7 @@ import type { Command } from '../../design/commands/command.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { fatalLossRule, isAcceptance } from '../../design/model/requirements/waivers.ts';
 import { message } from '../../design/model/message.ts';
-import { inEnglish } from '../../testing/tell-scenario.ts';
+import { inEnglish } from '../../testing/verdict/tell-scenario.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import {
   endNeedlessAcceptances,

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
-import { answerFirstQuestion } from '../../testing/open-verdict.ts';
+import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
+import { answerFirstQuestion } from '../../testing/verdict/open-verdict.ts';
 import { judge } from './judge.ts';
 
 const designs = fc.oneof(

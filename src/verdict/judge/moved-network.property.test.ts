@@ -5,8 +5,8 @@ import { indexTopology, type TopologyIndex } from '../../design/graph/topology-i
 import { cidrContains } from '../../design/model/network/ip.ts';
 import { withExampleValues } from '../../design/model/provenance/example-values.ts';
 import { templates } from '../../design/model/templates/registry.ts';
-import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+import { arbitraryDesign } from '../../testing/generators/arbitrary-design.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { problemsOf } from '../diagnostics/run.ts';
 import { judge } from './judge.ts';
 

@@ -4,8 +4,8 @@ import { switchLoadBalancing } from '../../design/commands/layers/front.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { installerOf } from '../../design/model/control-plane/installer.ts';
 import { installerIds } from '../../design/model/schema/cluster.ts';
-import { printedVerdict } from '../../testing/printed-verdict.ts';
-import { scenarioTexts } from '../../testing/tell-scenario.ts';
+import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
+import { scenarioTexts } from '../../testing/verdict/tell-scenario.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { judge } from './judge.ts';
 

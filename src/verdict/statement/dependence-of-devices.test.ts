@@ -3,9 +3,9 @@ import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { bestRepair } from '../advice/advise.ts';
-import { runCommands } from '../../testing/run-commands.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { answerFirstQuestion, conditionalVerdictText } from '../../testing/open-verdict.ts';
+import { answerFirstQuestion, conditionalVerdictText } from '../../testing/verdict/open-verdict.ts';
 import { judge } from '../judge/judge.ts';
 
 describe('devices of an external load balancer at unknown locations', () => {

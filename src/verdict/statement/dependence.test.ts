@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { importFiles } from '../../testing/imported.ts';
-import { printedVerdict } from '../../testing/printed-verdict.ts';
-import { inEnglish } from '../../testing/tell-scenario.ts';
+import { importFiles } from '../../testing/imports/imported.ts';
+import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
+import { inEnglish } from '../../testing/verdict/tell-scenario.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -10,7 +10,7 @@ import { applyFix } from '../diagnostics/fix.ts';
 import { checkDesign } from '../diagnostics/run.ts';
 import { questionOf } from '../unknown/questions.ts';
 import { ruleById } from '../diagnostics/registry.ts';
-import { answerFirstQuestion, conditionalVerdictText } from '../../testing/open-verdict.ts';
+import { answerFirstQuestion, conditionalVerdictText } from '../../testing/verdict/open-verdict.ts';
 
 /** Three zones, with one load balancer in each of the first two. */
 const vipAcrossZones = (

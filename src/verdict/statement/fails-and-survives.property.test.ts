@@ -2,8 +2,11 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { arbitraryLikelyDesign, withImportedVariants } from '../../testing/arbitrary-installer.ts';
-import { countCases } from '../../testing/count-cases.ts';
+import {
+  arbitraryLikelyDesign,
+  withImportedVariants,
+} from '../../testing/generators/arbitrary-installer.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
 import { judge } from '../judge/judge.ts';
 
 it('says “Survives” after “Fails” only of another kind of loss', () => {

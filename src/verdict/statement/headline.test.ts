@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { printedVerdict } from '../../testing/printed-verdict.ts';
+import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';

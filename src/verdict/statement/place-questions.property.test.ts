@@ -8,7 +8,7 @@ import {
   type TopologyIndex,
 } from '../../design/graph/topology-index.ts';
 import { unplacedHosts } from '../../design/graph/unplaced.ts';
-import { countCases } from '../../testing/count-cases.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { unknownLocations } from '../unknown/location-question.ts';
 import { questionOf } from '../unknown/questions.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { countCases } from '../../testing/count-cases.ts';
-import { ordinaryDesign } from '../../testing/ordinary-design.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { ordinaryDesign } from '../../testing/generators/ordinary-design.ts';
 import { loadBalancingChoices } from '../advice/front-choices.ts';
 
 it('marks each front like its verdict, if another front shows that the rest is sound', () => {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { runToEnd } from '../../design/model/utils/run-to-end.ts';
-import { keepalivedFile, importFiles, haproxyFile } from '../../testing/imported.ts';
-import { runCommands } from '../../testing/run-commands.ts';
-import { printedVerdict } from '../../testing/printed-verdict.ts';
+import { keepalivedFile, importFiles, haproxyFile } from '../../testing/imports/imported.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
+import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { checkDesign } from '../diagnostics/run.ts';
 import { recommendedChanges } from '../advice/next-changes.ts';

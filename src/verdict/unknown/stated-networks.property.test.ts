@@ -13,11 +13,11 @@ import {
 } from '../../design/commands/series/typed-network.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { parseCidr } from '../../design/model/network/ip.ts';
-import { countCases } from '../../testing/count-cases.ts';
-import { answerFirstQuestion, conditionalVerdictText } from '../../testing/open-verdict.ts';
-import { runCommands } from '../../testing/run-commands.ts';
-import { typeAddress } from '../../testing/sketch.ts';
-import { inEnglish } from '../../testing/tell-scenario.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { answerFirstQuestion, conditionalVerdictText } from '../../testing/verdict/open-verdict.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
+import { typeAddress } from '../../testing/designs/sketch.ts';
+import { inEnglish } from '../../testing/verdict/tell-scenario.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { judge } from '../judge/judge.ts';
 import { questionOf } from './questions.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { chooseInstaller } from '../../../testing/distribution-designs.ts';
+import { chooseInstaller } from '../../../testing/designs/distribution-designs.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { installerVersionGap } from '../../model/releases/installers.ts';
 import { templates } from '../../model/templates/registry.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { runCommands } from '../../../testing/run-commands.ts';
+import { runCommands } from '../../../testing/edits/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { cloudProviders, environments } from '../../model/topology.ts';
 import type { Command } from '../command.ts';

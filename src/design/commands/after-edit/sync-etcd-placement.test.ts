@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { addComponentCommand, runCommands as run } from '../../../testing/run-commands.ts';
+import { addComponentCommand, runCommands as run } from '../../../testing/edits/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { etcdAccessOf, indexTopology } from '../../graph/topology-index.ts';
 import { templates } from '../../model/templates/registry.ts';

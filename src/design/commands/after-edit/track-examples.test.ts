@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { runCommands } from '../../../testing/run-commands.ts';
-import { printedVerdict } from '../../../testing/printed-verdict.ts';
+import { runCommands } from '../../../testing/edits/run-commands.ts';
+import { printedVerdict } from '../../../testing/verdict/printed-verdict.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { buildGoalDesign } from '../../../verdict/goal/build.ts';

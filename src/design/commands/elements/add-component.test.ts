@@ -3,7 +3,7 @@ import {
   addComponentCommand,
   linksAsText,
   runCommands as run,
-} from '../../../testing/run-commands.ts';
+} from '../../../testing/edits/run-commands.ts';
 import { renderMessage } from '../../model/message.ts';
 import { emptyTopology } from '../../model/topology.ts';
 import type { Command } from '../command.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runCommands } from '../../../testing/run-commands.ts';
+import { runCommands } from '../../../testing/edits/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { networkValuesOf, withExampleValues } from '../../model/provenance/example-values.ts';

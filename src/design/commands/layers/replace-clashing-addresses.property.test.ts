@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { countCases } from '../../../testing/count-cases.ts';
-import { withAddressesByName } from '../../../testing/planned.ts';
+import { countCases } from '../../../testing/generators/count-cases.ts';
+import { withAddressesByName } from '../../../testing/plans/planned.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
 import { isExample } from '../../model/provenance/example-values.ts';

@@ -11,7 +11,7 @@ import { templates } from '../../model/templates/registry.ts';
 import { endpointKinds, emptyTopology, type Topology } from '../../model/topology.ts';
 import { applyCommand } from '../apply.ts';
 import type { Command } from '../command.ts';
-import { countCases } from '../../../testing/count-cases.ts';
+import { countCases } from '../../../testing/generators/count-cases.ts';
 import { switchEndpoint } from './switch-endpoint.ts';
 
 function applyOrThrow(design: Topology, command: Command | undefined): Topology {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addComponentCommand, runCommands as run } from '../../../testing/run-commands.ts';
+import { addComponentCommand, runCommands as run } from '../../../testing/edits/run-commands.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { emptyTopology, type Topology } from '../../model/topology.ts';
 import type { DropTarget } from '../command.ts';

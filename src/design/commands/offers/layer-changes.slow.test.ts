@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runCommands as run } from '../../../testing/run-commands.ts';
+import { runCommands as run } from '../../../testing/edits/run-commands.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { usedIds } from '../../model/ids.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runCommands as run } from '../../../testing/run-commands.ts';
+import { runCommands as run } from '../../../testing/edits/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology, votersOf } from '../../graph/topology-index.ts';
 import { renderMessage } from '../../model/message.ts';

@@ -8,7 +8,7 @@ import { emptyTopology, type Topology } from '../../model/topology.ts';
 import { templateById } from '../../model/templates/registry.ts';
 import { parseCopiedSelection, looksLikeCopiedSelection } from '../../persistence/part-text.ts';
 import { serialiseCopiedSelection } from '../../persistence/write-part.ts';
-import { arbitraryTopology } from '../../../testing/arbitrary-topology.ts';
+import { arbitraryTopology } from '../../../testing/generators/arbitrary-topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { applyCommand } from '../apply.ts';
 import type { Command } from '../command.ts';

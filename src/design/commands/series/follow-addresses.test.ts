@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { runCommands } from '../../../testing/run-commands.ts';
+import { runCommands } from '../../../testing/edits/run-commands.ts';
 import {
   addressesWithMarks,
   shownNames,
   neutralSketch,
   typeAddress,
   typeName,
-} from '../../../testing/sketch.ts';
+} from '../../../testing/designs/sketch.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { isExample } from '../../model/provenance/example-values.ts';
 import { renderMessage } from '../../model/message.ts';

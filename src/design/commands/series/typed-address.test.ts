@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { neutralSketch, typeAddress } from '../../../testing/sketch.ts';
+import { neutralSketch, typeAddress } from '../../../testing/designs/sketch.ts';
 
 it.each(['192。168。50。42', '192。168。50。42/23'])(
   'reads the Chinese full stops in %s',

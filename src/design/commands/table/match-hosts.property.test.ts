@@ -4,7 +4,7 @@ import {
   pasteHostList,
   designFromPastedHosts,
   hostsAsLines,
-} from '../../../testing/pasted-rows.ts';
+} from '../../../testing/edits/pasted-rows.ts';
 import { templateById } from '../../model/templates/registry.ts';
 
 const before = pasteHostList(

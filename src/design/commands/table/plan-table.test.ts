@@ -13,8 +13,8 @@ import {
   applyHostRows,
   planHostImport,
   parsePastedTable,
-} from '../../../testing/pasted-rows.ts';
-import { runCommands } from '../../../testing/run-commands.ts';
+} from '../../../testing/edits/pasted-rows.ts';
+import { runCommands } from '../../../testing/edits/run-commands.ts';
 
 const empty = topology().build();
 

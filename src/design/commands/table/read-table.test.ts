@@ -8,7 +8,11 @@ import { inLanguage, languages, type Localized } from '../../model/message.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { looksLikeTable, readTable } from './read-table.ts';
 import { readRoles } from './words.ts';
-import { applyHostRows, planHostImport, parsePastedTable } from '../../../testing/pasted-rows.ts';
+import {
+  applyHostRows,
+  planHostImport,
+  parsePastedTable,
+} from '../../../testing/edits/pasted-rows.ts';
 
 const empty = topology().build();
 

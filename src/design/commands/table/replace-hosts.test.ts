@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hostsAsLines, parseHostRows } from '../../../testing/pasted-rows.ts';
+import { hostsAsLines, parseHostRows } from '../../../testing/edits/pasted-rows.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { planHostReplacement } from './replace-hosts.ts';
 

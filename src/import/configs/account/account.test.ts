@@ -5,7 +5,7 @@ import {
   importFiles,
   keepalivedFile,
   summarizeImport,
-} from '../../../testing/imported.ts';
+} from '../../../testing/imports/imported.ts';
 import { importClusters } from '../read-configs.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
-import { printedVerdict } from '../../../testing/printed-verdict.ts';
-import { inEnglish } from '../../../testing/tell-scenario.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imports/imported.ts';
+import { printedVerdict } from '../../../testing/verdict/printed-verdict.ts';
+import { inEnglish } from '../../../testing/verdict/tell-scenario.ts';
 import { describeClientCaveat } from '../../../verdict/statement/say-failure.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 

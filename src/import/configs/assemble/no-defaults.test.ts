@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { isUnknown } from '../../../design/model/provenance/unknown-facts.ts';
-import { importedDesign } from '../../../testing/host-files.ts';
+import { importedDesign } from '../../../testing/imports/host-files.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 
 /** The imported design of files by their names. */

@@ -5,8 +5,8 @@ import { guessedValueObstacles } from '../../../change/obstacles/assumed-values.
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { designWithInstaller } from '../../../testing/arbitrary-installer.ts';
-import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
+import { designWithInstaller } from '../../../testing/generators/arbitrary-installer.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imports/imported.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
 

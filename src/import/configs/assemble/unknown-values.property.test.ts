@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { hostFilesOf, importedDesign } from '../../../testing/host-files.ts';
+import { hostFilesOf, importedDesign } from '../../../testing/imports/host-files.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { judge } from '../../../verdict/judge/judge.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { inEnglish } from '../../../testing/tell-scenario.ts';
+import { inEnglish } from '../../../testing/verdict/tell-scenario.ts';
 import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
 import { explainScenario } from '../../../verdict/analysis/scenario/explain-scenario.ts';
 import { applyFix } from '../../../verdict/diagnostics/fix.ts';

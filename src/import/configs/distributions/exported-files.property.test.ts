@@ -7,8 +7,8 @@ import { buildSite } from '../../../design/site/site.ts';
 import {
   arbitraryDistributionShape,
   distributionDesign,
-} from '../../../testing/distribution-designs.ts';
-import { importFiles } from '../../../testing/imported.ts';
+} from '../../../testing/designs/distribution-designs.ts';
+import { importFiles } from '../../../testing/imports/imported.ts';
 import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
 
 /**

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { importFiles, haproxyFile, keepalivedFile } from '../../../testing/imported.ts';
+import { importFiles, haproxyFile, keepalivedFile } from '../../../testing/imports/imported.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
 
 const verdictOf = ({ topology }: { readonly topology: Topology }): string =>

@@ -2,9 +2,12 @@ import { expect, it } from 'vitest';
 import { buildBundle } from '../../../bundle/bundle.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
-import { chooseInstaller, distributionDesign } from '../../../testing/distribution-designs.ts';
+import {
+  chooseInstaller,
+  distributionDesign,
+} from '../../../testing/designs/distribution-designs.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { importFiles } from '../../../testing/imported.ts';
+import { importFiles } from '../../../testing/imports/imported.ts';
 import { fullVerdictText } from '../../../verdict/statement/statement.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imports/imported.ts';
 
 const serverConfig = (n: number, more = 'server: https://10.0.0.100:9345'): string =>
   `${more}\ntoken: hunter2\nnode-name: cp-${n}\nnode-ip: 10.0.0.1${n}\ntls-san: [10.0.0.100, api.example.com]\n`;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imports/imported.ts';
 
 const talosConfig = (type: string, network = '{}'): string => `version: v1alpha1
 machine:

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readConfig } from '../../../testing/read-config.ts';
+import { readConfig } from '../../../testing/imports/read-config.ts';
 import { etcdctlReader } from './etcdctl-output.ts';
 
 const member = (name: string, last: number) => ({ names: [name], addresses: [`10.0.0.${last}`] });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { importFiles } from '../../../testing/imported.ts';
+import { importFiles } from '../../../testing/imports/imported.ts';
 
 const cluster = fc.record({
   masters: fc.integer({ min: 1, max: 5 }),

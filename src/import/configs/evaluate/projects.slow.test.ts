@@ -4,7 +4,7 @@ import {
   importFiles,
   keepalivedFile,
   summarizeImport,
-} from '../../../testing/imported.ts';
+} from '../../../testing/imports/imported.ts';
 import { importClusters } from '../read-configs.ts';
 
 const inventory = `[first]

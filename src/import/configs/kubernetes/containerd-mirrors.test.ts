@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { problemTexts } from '../../../testing/problem-texts.ts';
+import { problemTexts } from '../../../testing/verdict/problem-texts.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { buildBundle } from '../../../bundle/bundle.ts';
 import { renderMessage } from '../../../design/model/message.ts';

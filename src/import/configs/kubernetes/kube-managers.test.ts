@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readConfig } from '../../../testing/read-config.ts';
+import { readConfig } from '../../../testing/imports/read-config.ts';
 import { kubeManagersReader } from './kube-managers.ts';
 
 const podManifest = (program: string, ...options: string[]): string => `apiVersion: v1

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readConfig } from '../../../testing/read-config.ts';
+import { readConfig } from '../../../testing/imports/read-config.ts';
 import { kubeadmReader } from './kubeadm.ts';
 
 const init = `apiVersion: kubeadm.k8s.io/v1beta4

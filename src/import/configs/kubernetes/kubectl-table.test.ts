@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readConfig } from '../../../testing/read-config.ts';
+import { readConfig } from '../../../testing/imports/read-config.ts';
 import { kubectlNodesReader } from './kubectl-nodes.ts';
 
 const wide = `$ kubectl get nodes -o wide -L topology.kubernetes.io/zone

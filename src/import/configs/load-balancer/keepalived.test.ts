@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readConfig } from '../../../testing/read-config.ts';
+import { readConfig } from '../../../testing/imports/read-config.ts';
 import { keepalivedReader } from './keepalived.ts';
 
 const readKeepalived = (text: string, file = 'keepalived.conf') =>

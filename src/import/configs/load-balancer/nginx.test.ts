@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readConfig } from '../../../testing/read-config.ts';
+import { readConfig } from '../../../testing/imports/read-config.ts';
 import { nginxReader } from './nginx.ts';
 
 const readNginx = (text: string, file = 'nginx.conf') => readConfig(nginxReader, text, file);

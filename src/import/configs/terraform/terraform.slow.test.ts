@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { haproxyFile, importFiles } from '../../../testing/imported.ts';
+import { haproxyFile, importFiles } from '../../../testing/imports/imported.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { buildBundle } from '../../../bundle/bundle.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
+import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imports/imported.ts';
 
 it.each([
   ['haproxy.cfg', 'global\n maxconn "${X-3000}"\n' + haproxyFile()],

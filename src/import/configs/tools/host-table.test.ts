@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { importFiles } from '../../../testing/imported.ts';
-import { readConfig } from '../../../testing/read-config.ts';
+import { importFiles } from '../../../testing/imports/imported.ts';
+import { readConfig } from '../../../testing/imports/read-config.ts';
 import { hostTableReader } from './host-table.ts';
 
 it('reads hosts with their roles and locations, and the virtual IP', () => {

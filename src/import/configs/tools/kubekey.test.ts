@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readConfig } from '../../../testing/read-config.ts';
+import { readConfig } from '../../../testing/imports/read-config.ts';
 import { kubekeyReader } from './kubekey.ts';
 
 it('reads a Cluster, and no password', () => {

@@ -27,8 +27,8 @@ import { isUnknown } from '../../../design/model/provenance/unknown-facts.ts';
 import { downgradeForOldMermaid } from '../../../picture/files/page-text.ts';
 import { drawView } from '../../../picture/mermaid/registry.ts';
 import { endpointKindWords } from '../../../picture/words.ts';
-import { flowchartOf } from '../../../testing/flowchart-reader.ts';
-import { ordinaryDesign } from '../../../testing/ordinary-design.ts';
+import { flowchartOf } from '../../../testing/imports/flowchart-reader.ts';
+import { ordinaryDesign } from '../../../testing/generators/ordinary-design.ts';
 import { readFlowchart } from '../read-flowchart.ts';
 
 /** All that decides which failures a design survives, by the names of its hosts. */

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { viewIds } from '../../../picture/mermaid/view.ts';
-import { flowchartOf } from '../../../testing/flowchart-reader.ts';
+import { flowchartOf } from '../../../testing/imports/flowchart-reader.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { drawEarlierView } from './draw-earlier.ts';
 

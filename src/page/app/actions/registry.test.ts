@@ -7,7 +7,7 @@ import { now } from '../../store/comparison.ts';
 import { createDocumentStore } from '../../store/document-store.ts';
 import { createPreferencesStore } from '../../store/preferences-store.ts';
 import { createSessionStore } from '../../store/session-store.ts';
-import { browserKeys, isAltCharacter } from '../../../testing/browser-keys.ts';
+import { browserKeys, isAltCharacter } from '../../../testing/browser/browser-keys.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { formatShortcut } from '../../ui/shortcut.ts';
 import { reasons } from './action-helpers.ts';

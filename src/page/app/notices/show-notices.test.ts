@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { fatalLossRule } from '../../../design/model/requirements/waivers.ts';
 import { message } from '../../../design/model/message.ts';
-import { inEnglish } from '../../../testing/tell-scenario.ts';
+import { inEnglish } from '../../../testing/verdict/tell-scenario.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { createDocumentStore } from '../../store/document-store.ts';
 import { createSessionStore } from '../../store/session-store.ts';

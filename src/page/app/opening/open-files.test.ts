@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import { haproxyFile, keepalivedFile } from '../../../testing/imported.ts';
-import { hostsAsLines, designFromPastedHosts } from '../../../testing/pasted-rows.ts';
+import { haproxyFile, keepalivedFile } from '../../../testing/imports/imported.ts';
+import { hostsAsLines, designFromPastedHosts } from '../../../testing/edits/pasted-rows.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import { openFiles, pastedFile } from './open-files.ts';

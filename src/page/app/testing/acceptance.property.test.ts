@@ -4,8 +4,8 @@ import { indexTopology, type TopologyIndex } from '../../../design/graph/topolog
 import { isUnfinished } from '../../../design/graph/sketch.ts';
 import { fatalLossRule, goalMissedRule } from '../../../design/model/requirements/waivers.ts';
 import { profiles } from '../../../design/model/schema/checks.ts';
-import { countCases } from '../../../testing/count-cases.ts';
-import { inEnglish } from '../../../testing/tell-scenario.ts';
+import { countCases } from '../../../testing/generators/count-cases.ts';
+import { inEnglish } from '../../../testing/verdict/tell-scenario.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import {
   lossAcceptanceOf,

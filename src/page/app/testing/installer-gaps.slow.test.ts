@@ -5,8 +5,8 @@ import type { InstallerId } from '../../../design/model/control-plane/installer.
 import { renderMessage, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { installerGapsOf, type GapId } from '../../../design/site/installer-gaps.ts';
-import { chooseInstaller } from '../../../testing/distribution-designs.ts';
-import { withAddressesByName } from '../../../testing/planned.ts';
+import { chooseInstaller } from '../../../testing/designs/distribution-designs.ts';
+import { withAddressesByName } from '../../../testing/plans/planned.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
 import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
 import { judge } from '../../../verdict/judge/judge.ts';

@@ -14,7 +14,7 @@ import {
   type ComponentKind,
   type FailureDomainKind,
 } from '../../../design/model/topology.ts';
-import { countCases } from '../../../testing/count-cases.ts';
+import { countCases } from '../../../testing/generators/count-cases.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { LineUser } from './line-user.ts';
 

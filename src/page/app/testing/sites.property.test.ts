@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { renderMessage, type Message } from '../../../design/model/message.ts';
-import { countCases } from '../../../testing/count-cases.ts';
-import { designFromPastedHosts } from '../../../testing/pasted-rows.ts';
+import { countCases } from '../../../testing/generators/count-cases.ts';
+import { designFromPastedHosts } from '../../../testing/edits/pasted-rows.ts';
 import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
 import { LineUser } from './line-user.ts';
 import { indexWithoutAssumptions } from '../../../design/graph/stated.ts';

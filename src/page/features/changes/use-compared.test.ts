@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { now } from '../../store/comparison.ts';
-import { runCommands } from '../../../testing/run-commands.ts';
+import { runCommands } from '../../../testing/edits/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { resolveComparison } from './use-compared.ts';
 

@@ -6,7 +6,7 @@ import { templateById } from '../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { parseHostList } from '../../../import/configs/tools/read-list.ts';
 import { planListPaste } from '../../../import/open/pasted-list.ts';
-import { parsePastedTable } from '../../../testing/pasted-rows.ts';
+import { parsePastedTable } from '../../../testing/edits/pasted-rows.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
 import { openListQuestions } from './open-list-questions.ts';
 import { planCellPaste, planNamesPaste } from './plan-cell-paste.ts';

@@ -12,8 +12,8 @@ import { hasOwnName, namedElementsOf } from '../../../design/model/provenance/su
 import { parseTopology } from '../../../design/model/parsing/parse-topology.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { runToEnd } from '../../../design/model/utils/run-to-end.ts';
-import { runCommands } from '../../../testing/run-commands.ts';
-import { neutralSketch, typeName, typeAddress } from '../../../testing/sketch.ts';
+import { runCommands } from '../../../testing/edits/run-commands.ts';
+import { neutralSketch, typeName, typeAddress } from '../../../testing/designs/sketch.ts';
 import { familiesWithFixes } from '../../../verdict/advice/diagnostic-fixes.ts';
 import { planPaletteDrop } from '../../store/plan-palette-drop.ts';
 import { typedCellCommand } from './cells.ts';

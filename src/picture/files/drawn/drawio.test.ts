@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { arbitraryDesign } from '../../../testing/arbitrary-design.ts';
-import { hostileDesign, quickPainter } from '../../../testing/doc-job.ts';
+import { arbitraryDesign } from '../../../testing/generators/arbitrary-design.ts';
+import { hostileDesign, quickPainter } from '../../../testing/outputs/doc-job.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { templateById } from '../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../design/model/topology.ts';

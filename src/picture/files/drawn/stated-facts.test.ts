@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
-import { quickPainter } from '../../../testing/doc-job.ts';
-import { pictureBoundingBoxes } from '../../../testing/picture-shapes.ts';
+import { quickPainter } from '../../../testing/outputs/doc-job.ts';
+import { pictureBoundingBoxes } from '../../../testing/outputs/picture-shapes.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
 import { writeDrawio } from './drawio.ts';
 import { preparePictureExport } from './prepare-picture-export.ts';

@@ -1,6 +1,6 @@
 import { PDFArray, PDFDict, PDFDocument, PDFName, PDFRawStream, decodePDFRawStream } from 'pdf-lib';
 import { expect, it } from 'vitest';
-import { hostileDesign, quickPainter } from '../../../testing/doc-job.ts';
+import { hostileDesign, quickPainter } from '../../../testing/outputs/doc-job.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { explainScenario } from '../../../verdict/analysis/scenario/explain-scenario.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { designFromPastedHosts } from '../../../testing/pasted-rows.ts';
+import { designFromPastedHosts } from '../../../testing/edits/pasted-rows.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { drawView } from '../registry.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { SwitchingUser } from '../../../testing/switching-user.ts';
+import { SwitchingUser } from '../../../testing/edits/switching-user.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 
 it('keeps the names, locations and notes of load balancers that become appliances', () => {

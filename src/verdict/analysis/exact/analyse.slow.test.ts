@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { oracleTopology } from '../../../testing/oracle-models.ts';
+import { oracleTopology } from '../../../testing/verdict/oracle-models.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { emptyTopology, type Topology } from '../../../design/model/topology.ts';

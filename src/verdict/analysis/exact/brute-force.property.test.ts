@@ -1,9 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { arbitraryDesign, arbitrarySoundDesign } from '../../../testing/arbitrary-design.ts';
-import { withImportedVariants } from '../../../testing/arbitrary-installer.ts';
-import { countCases } from '../../../testing/count-cases.ts';
-import { naiveClusterState } from '../../../testing/naive/evaluator.ts';
+import {
+  arbitraryDesign,
+  arbitrarySoundDesign,
+} from '../../../testing/generators/arbitrary-design.ts';
+import { withImportedVariants } from '../../../testing/generators/arbitrary-installer.ts';
+import { countCases } from '../../../testing/generators/count-cases.ts';
+import { naiveClusterState } from '../../../testing/verdict/naive/evaluator.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { configFaultsOf } from '../../conditions/stops.ts';
 import type { Topology } from '../../../design/model/topology.ts';

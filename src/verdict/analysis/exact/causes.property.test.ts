@@ -1,8 +1,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
-import { arbitraryDesign, arbitrarySoundDesign } from '../../../testing/arbitrary-design.ts';
-import { withImportedVariants } from '../../../testing/arbitrary-installer.ts';
+import {
+  arbitraryDesign,
+  arbitrarySoundDesign,
+} from '../../../testing/generators/arbitrary-design.ts';
+import { withImportedVariants } from '../../../testing/generators/arbitrary-installer.ts';
 import { evaluateScenario } from '../evaluate.ts';
 import { availabilityOf } from './availability.ts';
 import { explainDowntime } from './describe-causes.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { oracleResults, oracleTopology } from '../../../testing/oracle-models.ts';
+import { oracleResults, oracleTopology } from '../../../testing/verdict/oracle-models.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { failureModelOf } from '../structure/failure-model.ts';
 import { runToEnd } from '../../../design/model/utils/run-to-end.ts';

@@ -1,8 +1,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { arbitraryDesign, arbitrarySoundDesign } from '../../../testing/arbitrary-design.ts';
-import { withImportedVariants } from '../../../testing/arbitrary-installer.ts';
-import { oracleTopology } from '../../../testing/oracle-models.ts';
+import {
+  arbitraryDesign,
+  arbitrarySoundDesign,
+} from '../../../testing/generators/arbitrary-design.ts';
+import { withImportedVariants } from '../../../testing/generators/arbitrary-installer.ts';
+import { oracleTopology } from '../../../testing/verdict/oracle-models.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { elementsOfKind } from '../elements.ts';

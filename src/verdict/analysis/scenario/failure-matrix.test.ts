@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { arbitraryDesign } from '../../../testing/arbitrary-design.ts';
-import { withImportedVariants } from '../../../testing/arbitrary-installer.ts';
-import { countCases } from '../../../testing/count-cases.ts';
+import { arbitraryDesign } from '../../../testing/generators/arbitrary-design.ts';
+import { withImportedVariants } from '../../../testing/generators/arbitrary-installer.ts';
+import { countCases } from '../../../testing/generators/count-cases.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
 import fc from 'fast-check';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { evaluateScenario } from '../evaluate.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { InstallerId } from '../../../design/model/control-plane/installer.ts';
-import { scenarioTexts } from '../../../testing/tell-scenario.ts';
+import { scenarioTexts } from '../../../testing/verdict/tell-scenario.ts';
 import { topology, TopologyBuilder } from '../../../testing/topology-builder.ts';
 import { dnsWaitNotes } from '../../statement/dns-wait.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { applyEachOffer, countPerDomain } from '../../../../testing/offered.ts';
+import { applyEachOffer, countPerDomain } from '../../../../testing/edits/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { extraMasterOffers, extraVoterOffers } from './add-voters.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { applyEachOffer } from '../../../../testing/offered.ts';
+import { applyEachOffer } from '../../../../testing/edits/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { readyzCheckOffers } from './health-check.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stackedInThreeZones, scenarioTexts } from '../../../../testing/tell-scenario.ts';
+import { stackedInThreeZones, scenarioTexts } from '../../../../testing/verdict/tell-scenario.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import type { VipEndpoint } from '../../../../design/model/topology.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
-import { inEnglish, scenarioTexts } from '../../../../testing/tell-scenario.ts';
+import { inEnglish, scenarioTexts } from '../../../../testing/verdict/tell-scenario.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { describeState } from '../../describe.ts';
 import { evaluateScenario } from '../../evaluate.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../../design/model/message.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
-import { chooseInstaller } from '../../../../testing/distribution-designs.ts';
+import { chooseInstaller } from '../../../../testing/designs/distribution-designs.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { explainScenario } from '../explain-scenario.ts';
 import { describeHangingRequests } from '../tell-failure.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
-import { inEnglish, scenarioTexts } from '../../../../testing/tell-scenario.ts';
+import { inEnglish, scenarioTexts } from '../../../../testing/verdict/tell-scenario.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { describeLostNodes } from './lost-nodes.ts';
 

@@ -1,7 +1,7 @@
 import { goodEtcd } from '../../../../design/model/releases/etcd.ts';
 import { newKubernetesVersion } from '../../../../design/model/releases/newest.ts';
 import { expect } from 'vitest';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './api-version.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { newKubernetesVersion } from '../../../../design/model/releases/newest.ts';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';

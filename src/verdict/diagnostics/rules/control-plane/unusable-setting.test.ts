@@ -5,7 +5,7 @@ import type {
   VipEndpoint,
   EtcdCluster,
 } from '../../../../design/model/topology.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology, TopologyBuilder } from '../../../../testing/topology-builder.ts';
 import { rule } from './unusable-setting.ts';
 

@@ -4,8 +4,8 @@ import {
   toProgramOptions,
   stackedEtcdDesign,
   withEtcdClusterPatch,
-} from '../../../../testing/etcd-designs.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+} from '../../../../testing/designs/etcd-designs.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { rule } from './advertise-loopback.ts';
 
 const withClientUrl = (url: string) => ({

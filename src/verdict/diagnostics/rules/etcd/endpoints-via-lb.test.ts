@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { externalEtcd, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { externalEtcd, stackedEtcdDesign } from '../../../../testing/designs/etcd-designs.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './endpoints-via-lb.ts';
 

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { externalEtcd, toProgramOptions } from '../../../../testing/etcd-designs.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { externalEtcd, toProgramOptions } from '../../../../testing/designs/etcd-designs.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { rule } from './listen-dns.ts';
 
 const withEtcdFlags = (values: Record<string, string>) =>

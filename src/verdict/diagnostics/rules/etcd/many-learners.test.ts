@@ -1,6 +1,9 @@
 import { expect } from 'vitest';
-import { toProgramOptions, withEtcdClusterPatch } from '../../../../testing/etcd-designs.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import {
+  toProgramOptions,
+  withEtcdClusterPatch,
+} from '../../../../testing/designs/etcd-designs.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './many-learners.ts';
 

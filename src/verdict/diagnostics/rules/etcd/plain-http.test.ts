@@ -4,8 +4,8 @@ import {
   externalEtcd,
   toProgramOptions,
   stackedEtcdDesign,
-} from '../../../../testing/etcd-designs.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+} from '../../../../testing/designs/etcd-designs.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { rule } from './plain-http.ts';
 
 const withEtcdFlags = (values: Record<string, string>) =>

@@ -1,5 +1,5 @@
-import { externalEtcd, toProgramOptions } from '../../../../testing/etcd-designs.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { externalEtcd, toProgramOptions } from '../../../../testing/designs/etcd-designs.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { rule } from './prevote-off.ts';
 
 const withPreVote = (value: string, version = '3.6.14') =>

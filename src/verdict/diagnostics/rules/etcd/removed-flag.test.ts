@@ -4,8 +4,8 @@ import {
   externalEtcd,
   toProgramOptions,
   stackedEtcdDesign,
-} from '../../../../testing/etcd-designs.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+} from '../../../../testing/designs/etcd-designs.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { rule } from './removed-flag.ts';
 
 const externalWithFlags = (version: string, values: Record<string, string>) =>

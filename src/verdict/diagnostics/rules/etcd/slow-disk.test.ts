@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { printedVerdict } from '../../../../testing/printed-verdict.ts';
+import { printedVerdict } from '../../../../testing/verdict/printed-verdict.ts';
 import type { Host } from '../../../../design/model/topology.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './slow-disk.ts';
 

@@ -5,8 +5,8 @@ import {
   toProgramOptions,
   stackedEtcdDesign,
   withEtcdClusterPatch,
-} from '../../../../testing/etcd-designs.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+} from '../../../../testing/designs/etcd-designs.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { rule } from './state-flag.ts';
 
 const withClusterState = (value: string, patch: Partial<EtcdCluster> = {}) => ({

@@ -2,8 +2,8 @@ import {
   externalEtcd,
   toProgramOptions,
   stackedEtcdDesign,
-} from '../../../../testing/etcd-designs.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+} from '../../../../testing/designs/etcd-designs.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { rule } from './token-reuse.ts';
 
 const tokenOption = (value: string) => ({

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import type { Topology } from '../../../../design/model/topology.ts';
-import { externalEtcd, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { externalEtcd, stackedEtcdDesign } from '../../../../testing/designs/etcd-designs.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { newestEtcdPatch } from '../../../../design/model/releases/etcd.ts';
 import { rule } from './upgrade-path.ts';
 

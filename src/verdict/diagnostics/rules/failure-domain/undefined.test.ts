@@ -1,4 +1,4 @@
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './undefined.ts';
 

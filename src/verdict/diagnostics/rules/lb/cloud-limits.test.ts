@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { CloudLoadBalancer, Topology } from '../../../../design/model/topology.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './cloud-limits.ts';
 

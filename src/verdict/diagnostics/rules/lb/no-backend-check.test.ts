@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology, type TopologyBuilder } from '../../../../testing/topology-builder.ts';
 import type { LoadBalancer, VipEndpoint } from '../../../../design/model/topology.ts';
 import { rule } from './no-backend-check.ts';

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import type { InstallerId } from '../../../../design/model/control-plane/installer.ts';
 import type { ProgramOption } from '../../../../design/model/topology.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './readyz-anonymous.ts';
 

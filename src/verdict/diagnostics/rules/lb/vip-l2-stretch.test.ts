@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './vip-l2-stretch.ts';
 

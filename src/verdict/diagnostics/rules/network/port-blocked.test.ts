@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { printedVerdict } from '../../../../testing/printed-verdict.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { printedVerdict } from '../../../../testing/verdict/printed-verdict.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology, type TopologyBuilder } from '../../../../testing/topology-builder.ts';
 import { rule } from './port-blocked.ts';
 

@@ -1,5 +1,5 @@
-import { externalEtcd, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { externalEtcd, stackedEtcdDesign } from '../../../../testing/designs/etcd-designs.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { rule } from './cert-renewal.ts';
 
 ruleTester(rule, {

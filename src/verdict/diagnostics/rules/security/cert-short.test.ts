@@ -1,6 +1,6 @@
 import type { EtcdCluster } from '../../../../design/model/topology.ts';
-import { externalEtcd, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
-import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { externalEtcd, stackedEtcdDesign } from '../../../../testing/designs/etcd-designs.ts';
+import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { rule } from './cert-short.ts';
 
 const withCertificateDays = (certificateDays?: number, more: Partial<EtcdCluster> = {}) =>

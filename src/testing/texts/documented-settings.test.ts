@@ -1,0 +1,18 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { translateLabel } from '../../design/model/properties/registry.ts';
+import { settingsIn } from '../../design/model/properties/setting-fields.ts';
+import { bankDesign } from '../designs/bank-design.ts';
+
+it.each([
+  ['.md', 'en'],
+  ['.zh-CN.md', 'zh'],
+] as const)('docs/reference/settings%s lists every setting', (ending, language) => {
+  const page = readFileSync(`docs/reference/settings${ending}`, 'utf8');
+  const rows = page.match(/(?<=^\| )[^|]+(?= \|)/gm) ?? [];
+  const listed = rows.flatMap((row) => row.split(/, |、/));
+  const labels = settingsIn(bankDesign()).map(({ property }) =>
+    translateLabel(property.label, language),
+  );
+  expect(labels.filter((label) => !listed.includes(label))).toEqual([]);
+});
