@@ -25,7 +25,7 @@ export function contentSecurityPolicy(policyOf) {
 
 /**
  * Rules for every page: nothing from other origins, no inline code, and no scripts or HTML from
- * text, except what `src/page/platform/trusted-types.ts` allows.
+ * text, except what `src/page/platform/browser/trusted-types.ts` allows.
  */
 const common = [
   "default-src 'self'",

@@ -1,6 +1,6 @@
 import type { AddressInfo } from 'node:net';
 import { loadErrorTexts } from '../../../src/page/app/loading/report-load-errors.ts';
-import { storageErrorMessage } from '../../../src/page/platform/storage-fault.ts';
+import { storageErrorMessage } from '../../../src/page/platform/storage/storage-fault.ts';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy, partOfLabel, wholeLabel } from '../../support/labels.ts';

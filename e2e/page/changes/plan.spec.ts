@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { stepParts } from '../../../src/bundle/shell/step-blocks.ts';
 import { asImported } from '../../../src/page/app/saving/save-imports.ts';
-import { asPasted } from '../../../src/page/platform/running-version.ts';
+import { asPasted } from '../../../src/page/platform/storage/running-version.ts';
 import { propertyLabels } from '../../../src/design/model/properties/registry.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';

@@ -1,4 +1,4 @@
-import { storageErrorMessage } from '../../../src/page/platform/storage-fault.ts';
+import { storageErrorMessage } from '../../../src/page/platform/storage/storage-fault.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { storedHistory } from '../../support/stored-history.ts';
 import { label, partOfLabel, wholeLabel } from '../../support/labels.ts';

@@ -1,7 +1,7 @@
 import type { Language } from '../../design/model/message.ts';
-import type { DesignStorage } from '../platform/design-storage.ts';
+import type { DesignStorage } from '../platform/storage/design-storage.ts';
 import type { AppUpdates } from '../platform/offline/app-updates.ts';
-import type { VersionStorage } from '../platform/version-storage.ts';
+import type { VersionStorage } from '../platform/storage/version-storage.ts';
 import type { Workspace } from '../platform/react/workspace.tsx';
 import type { Disk } from './saving/disk-sync.ts';
 

@@ -7,17 +7,17 @@ import {
   type Message,
 } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { startAutosave, type Autosave, type AutosaveEvents } from '../platform/autosave.ts';
+import { startAutosave, type Autosave, type AutosaveEvents } from '../platform/storage/autosave.ts';
 import {
   openDesignStorage,
   requestPersistenceQuietly,
   type DesignStorage,
-} from '../platform/design-storage.ts';
-import { newId } from '../platform/new-id.ts';
-import { storageErrorMessage } from '../platform/storage-fault.ts';
-import type { StoredDesign } from '../platform/stored-design.ts';
-import { tabDesignStorage } from '../platform/text-storage.ts';
-import type { VersionStorage } from '../platform/version-storage.ts';
+} from '../platform/storage/design-storage.ts';
+import { newId } from '../platform/storage/new-id.ts';
+import { storageErrorMessage } from '../platform/storage/storage-fault.ts';
+import type { StoredDesign } from '../platform/storage/stored-design.ts';
+import { tabDesignStorage } from '../platform/storage/text-storage.ts';
+import type { VersionStorage } from '../platform/storage/version-storage.ts';
 import { askBeforeClosing } from './saving/ask-before-closing.ts';
 import { diskAccess } from './saving/disk-access.ts';
 import type { Disk } from './saving/disk-sync.ts';
@@ -35,9 +35,9 @@ import type { Origin, Workspace } from '../platform/react/workspace.tsx';
 import { createDocumentStore, type DocumentStore } from '../store/document-store.ts';
 import type { PreferencesStore } from '../store/preferences-store.ts';
 import { createSessionStore } from '../store/session-store.ts';
-import { downloadEvent } from '../platform/files.ts';
+import { downloadEvent } from '../platform/browser/files.ts';
 import { announce } from '../ui/announce.ts';
-import { mayLeaveDesign } from '../platform/may-leave-design.ts';
+import { mayLeaveDesign } from '../platform/storage/may-leave-design.ts';
 
 const texts = localizedTexts({
   download: 'The download of {name} has begun.',

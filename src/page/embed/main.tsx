@@ -2,7 +2,7 @@ import '../ui/theme.css';
 import { createRoot } from 'react-dom/client';
 import { addTranslations, languageTags, message } from '../../design/model/message.ts';
 import { loadTranslations } from '../../locales/load-translations.ts';
-import { enforceTrustedTypes } from '../platform/trusted-types.ts';
+import { enforceTrustedTypes } from '../platform/browser/trusted-types.ts';
 import { Embed } from './embed.tsx';
 import { loadDesign, type Loaded } from './load-design.ts';
 import { createTranslator, texts } from './texts.ts';

@@ -3,7 +3,7 @@ import { pastedTopLevelIds, planDuplicate } from '../../../design/commands/parts
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { CopiedPart } from '../../../design/model/copied-part.ts';
 import { serialiseCopiedSelection } from '../../../design/persistence/write-part.ts';
-import { writeClipboard } from '../../platform/clipboard.ts';
+import { writeClipboard } from '../../platform/browser/clipboard.ts';
 import { deleteElements } from '../../platform/react/edit.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
 import { existingIds } from '../../store/membership.ts';

@@ -13,14 +13,14 @@ import {
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { message } from '../../../design/model/message.ts';
 import { pickFiles } from '../../platform/disk/file-pickers.ts';
-import { chooseFiles, chooseFolder } from '../../platform/files.ts';
+import { chooseFiles, chooseFolder } from '../../platform/browser/files.ts';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import { now, type ShownComparison } from '../../store/comparison.ts';
 import { comparisonIn } from '../../store/mode.ts';
 import type { Services } from '../services.ts';
 import { opensDialog } from './action-helpers.ts';
-import { downloadDesignFile } from '../../platform/download-design.ts';
+import { downloadDesignFile } from '../../platform/export/download-design.ts';
 
 const noChooser = {
   en: 'The browser opens its file dialog only after a click or key press. Click anywhere and try again, or drop a file here.',

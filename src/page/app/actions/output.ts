@@ -9,19 +9,19 @@ import {
   Printer,
 } from 'lucide-react';
 import { localizedTexts, message, type Language } from '../../../design/model/message.ts';
-import { writeClipboard } from '../../platform/clipboard.ts';
-import { saveFile } from '../../platform/files.ts';
+import { writeClipboard } from '../../platform/browser/clipboard.ts';
+import { saveFile } from '../../platform/browser/files.ts';
 import { runJob } from '../../platform/jobs/client.ts';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import { copyDocument } from '../../platform/react/copy-document.ts';
 import { copyLinkOrEmbedCode } from '../../platform/react/copy-link-or-embed-code.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
-import type { VersionStorage } from '../../platform/version-storage.ts';
+import type { VersionStorage } from '../../platform/storage/version-storage.ts';
 import { printPage } from './printing.ts';
 import type { Services } from '../services.ts';
 import { components, content, opensDialog } from './action-helpers.ts';
 import { runTaskWithProgress } from './long-task.ts';
-import { downloadName } from '../../platform/download-name.ts';
+import { downloadName } from '../../platform/export/download-name.ts';
 
 const texts = localizedTexts({
   writing: 'Writing the config files…',
@@ -102,7 +102,7 @@ function downloadBundle(
       set({ panel: 'files' });
       return;
     }
-    await import('../../platform/save-export-as-version.ts')
+    await import('../../platform/storage/save-export-as-version.ts')
       .then(({ saveExportAsVersion }) => saveExportAsVersion(versions, designId, topology))
       .catch(() => notify('warning', message(texts.notKept)));
   });
@@ -121,7 +121,7 @@ async function downloadReview({ document, session }: Workspace, language: Langua
 
 async function copyMermaid(workspace: Workspace): Promise<void> {
   const { notify, set } = workspace.session.getState();
-  const text = import('../../platform/mermaid-panel-state.ts').then(({ mermaidToCopy }) =>
+  const text = import('../../platform/drawing/mermaid-panel-state.ts').then(({ mermaidToCopy }) =>
     mermaidToCopy(workspace),
   );
   try {

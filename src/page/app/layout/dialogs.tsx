@@ -1,6 +1,6 @@
 import type { ComponentType, FunctionComponent, ReactNode } from 'react';
 import type { Topology } from '../../../design/model/topology.ts';
-import { deleteUndoSteps } from '../../platform/history-storage.ts';
+import { deleteUndoSteps } from '../../platform/storage/history-storage.ts';
 import { useSession, useWorkspace } from '../../platform/react/workspace.tsx';
 import type { DialogId } from '../../store/open-dialog.ts';
 import { lazyDialog } from '../loading/lazy-dialog.tsx';

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { ImportPanel } from '../../features/import/import-panel.tsx';
 import { NotImportedList } from '../../features/problems/not-imported-list.tsx';
 import { OpenQuestions } from '../../features/problems/questions.tsx';
-import { chooseFiles } from '../../platform/files.ts';
+import { chooseFiles } from '../../platform/browser/files.ts';
 import { useSession, useWorkspace } from '../../platform/react/workspace.tsx';
 import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { ImportTitle } from './import-title.tsx';

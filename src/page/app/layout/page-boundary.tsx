@@ -1,6 +1,6 @@
 import { Save } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { downloadDesignFile } from '../../platform/download-design.ts';
+import { downloadDesignFile } from '../../platform/export/download-design.ts';
 import { prerenderedOverlay } from '../../platform/first-look/leave.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';

@@ -1,6 +1,6 @@
 import { runJob } from '../../platform/jobs/client.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
-import { runWhileIdle } from '../../platform/run-while-idle.ts';
+import { runWhileIdle } from '../../platform/browser/run-while-idle.ts';
 import { lazyPanels } from '../layout/panels.tsx';
 import { LazyOpenPanel } from '../layout/workbench.tsx';
 
@@ -23,7 +23,7 @@ export function preloadPanels({ document, session }: Workspace): Promise<void> {
       () => import('mermaid'),
       // Draw a tiny flowchart, because only then does Mermaid load its flowchart and layout code.
       async () =>
-        (await import('../../platform/mermaid-renderer.ts')).renderDiagram(
+        (await import('../../platform/drawing/mermaid-renderer.ts')).renderDiagram(
           'flowchart TD\na --> b',
           'light',
         ),

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { hasContent } from '../../../design/model/has-content.ts';
-import { requestPersistenceQuietly } from '../../platform/design-storage.ts';
-import { isSafari } from '../../platform/is-safari.ts';
+import { requestPersistenceQuietly } from '../../platform/storage/design-storage.ts';
+import { isSafari } from '../../platform/browser/is-safari.ts';
 import { useActions } from '../../platform/react/actions.tsx';
 import { useSession, useWorkspace, type Workspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';

@@ -1,6 +1,6 @@
 import type { Topology } from '../../../design/model/topology.ts';
 import type { ChosenFiles } from '../../features/changes/use-sources.ts';
-import { chooseFiles } from '../../platform/files.ts';
+import { chooseFiles } from '../../platform/browser/files.ts';
 
 /** Lets the user choose files, and reads them for a comparison. Null if the user cancels. */
 export async function chooseFilesToCompare(design: Topology): Promise<ChosenFiles | null> {

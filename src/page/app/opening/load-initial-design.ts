@@ -1,10 +1,10 @@
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import type { DesignStorage } from '../../platform/design-storage.ts';
-import { newId } from '../../platform/new-id.ts';
-import { storageErrorMessage } from '../../platform/storage-fault.ts';
-import { readStoredDesign, type StoredDesign } from '../../platform/stored-design.ts';
+import type { DesignStorage } from '../../platform/storage/design-storage.ts';
+import { newId } from '../../platform/storage/new-id.ts';
+import { storageErrorMessage } from '../../platform/storage/storage-fault.ts';
+import { readStoredDesign, type StoredDesign } from '../../platform/storage/stored-design.ts';
 import type { SessionStore } from '../../store/session-store.ts';
 
 const texts = localizedTexts({

@@ -3,7 +3,7 @@ import { message, type Localized } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { DocumentStore } from '../../store/document-store.ts';
 import type { SessionStore } from '../../store/session-store.ts';
-import { mayLeaveDesign } from '../../platform/may-leave-design.ts';
+import { mayLeaveDesign } from '../../platform/storage/may-leave-design.ts';
 
 const opened: Localized = {
   en: 'To return to the previous design, click the name at the top.',

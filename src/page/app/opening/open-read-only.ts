@@ -1,7 +1,7 @@
 import type { Topology } from '../../../design/model/topology.ts';
-import { newId } from '../../platform/new-id.ts';
+import { newId } from '../../platform/storage/new-id.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
-import { mayLeaveDesign } from '../../platform/may-leave-design.ts';
+import { mayLeaveDesign } from '../../platform/storage/may-leave-design.ts';
 
 /**
  * Shows the design of a link without saving it, so that a stray finger changes nothing. The link

@@ -4,12 +4,12 @@ import type { Topology } from '../../../design/model/topology.ts';
 import { isSameDesign } from '../../../import/open/same-design.ts';
 import { holdSameDesign } from '../../../design/persistence/canonical-text.ts';
 import { serialiseForStorage } from '../../../design/persistence/own-text.ts';
-import type { DesignStorage } from '../../platform/design-storage.ts';
+import type { DesignStorage } from '../../platform/storage/design-storage.ts';
 import type { Origin, Workspace } from '../../platform/react/workspace.tsx';
-import { readStoredDesign } from '../../platform/stored-design.ts';
+import { readStoredDesign } from '../../platform/storage/stored-design.ts';
 import { externalComparedState, now } from '../../store/comparison.ts';
 import { showDesign } from './open-design.ts';
-import { mayLeaveDesign } from '../../platform/may-leave-design.ts';
+import { mayLeaveDesign } from '../../platform/storage/may-leave-design.ts';
 
 export const receivedTexts = localizedTexts({
   here: '{name} has no changes. This browser already has the design, so that one is open.',

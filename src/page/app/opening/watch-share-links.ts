@@ -1,6 +1,6 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import { encodedDesignInLink } from '../../../design/share/design-in-link.ts';
-import type { DesignStorage } from '../../platform/design-storage.ts';
+import type { DesignStorage } from '../../platform/storage/design-storage.ts';
 import { isPhone } from '../../platform/react/narrow.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import { openDesignReadOnly } from './open-read-only.ts';

@@ -1,7 +1,7 @@
 import { useRef, type ReactElement } from 'react';
-import type { DesignStorage } from '../../platform/design-storage.ts';
+import type { DesignStorage } from '../../platform/storage/design-storage.ts';
 import { useSession, useWorkspace } from '../../platform/react/workspace.tsx';
-import { readStoredDesign } from '../../platform/stored-design.ts';
+import { readStoredDesign } from '../../platform/storage/stored-design.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

@@ -6,11 +6,11 @@ import type { DiskFileStorage } from '../../platform/disk/disk-file-storage.ts';
 import type { DiskSaves } from '../../platform/disk/disk-saves.ts';
 import { oneTabAtATime } from '../../platform/disk/one-tab.ts';
 import { readServedFile, type ServedFileHandle } from '../../platform/disk/served-file.ts';
-import { newId } from '../../platform/new-id.ts';
+import { newId } from '../../platform/storage/new-id.ts';
 import type { DocumentStore } from '../../store/document-store.ts';
 import type { SessionStore } from '../../store/session-store.ts';
 import { showDesign } from '../opening/open-design.ts';
-import { mayLeaveDesign } from '../../platform/may-leave-design.ts';
+import { mayLeaveDesign } from '../../platform/storage/may-leave-design.ts';
 
 const texts = localizedTexts({
   closed:

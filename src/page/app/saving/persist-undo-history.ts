@@ -1,5 +1,5 @@
-import { loadUndoSteps, saveUndoSteps } from '../../platform/history-storage.ts';
-import { storedTextOf } from '../../platform/stored-design.ts';
+import { loadUndoSteps, saveUndoSteps } from '../../platform/storage/history-storage.ts';
+import { storedTextOf } from '../../platform/storage/stored-design.ts';
 import type { DocumentState, DocumentStore } from '../../store/document-store.ts';
 
 /** Pause after several edits before their steps are stored, in milliseconds. */

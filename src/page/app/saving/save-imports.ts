@@ -1,6 +1,6 @@
 import { inLanguage, type Localized } from '../../../design/model/message.ts';
-import { importedPrefix, newVersion } from '../../platform/new-version.ts';
-import type { VersionStorage } from '../../platform/version-storage.ts';
+import { importedPrefix, newVersion } from '../../platform/storage/new-version.ts';
+import type { VersionStorage } from '../../platform/storage/version-storage.ts';
 import type { SessionStore } from '../../store/session-store.ts';
 
 export const asImported: Localized = { en: 'As imported' };

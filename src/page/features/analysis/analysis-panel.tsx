@@ -5,7 +5,7 @@ import type { Topology } from '../../../design/model/topology.ts';
 import { failureMatrixCaveat, failureMatrixCsv } from '../../../report/failure-matrix-table.ts';
 import { availabilityText } from '../../../verdict/analysis/exact/availability-text.ts';
 import { describeOwnDowntime } from '../../../verdict/analysis/exact/downtime-notes.ts';
-import { saveFile } from '../../platform/files.ts';
+import { saveFile } from '../../platform/browser/files.ts';
 import { runJob } from '../../platform/jobs/client.ts';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -24,7 +24,7 @@ import { Assumptions } from './assumptions.tsx';
 import { BestChange } from './best-change.tsx';
 import { DowntimeCauseTable } from './downtime-cause-table.tsx';
 import { texts } from './texts.ts';
-import { downloadName } from '../../platform/download-name.ts';
+import { downloadName } from '../../platform/export/download-name.ts';
 
 /** The downtime of the API by cause, and the assumptions behind it. */
 export function AnalysisPanel(): ReactElement {

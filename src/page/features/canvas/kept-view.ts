@@ -1,4 +1,4 @@
-import { viewStorage } from '../../platform/text-storage.ts';
+import { viewStorage } from '../../platform/storage/text-storage.ts';
 import type { CanvasViewport } from './view-fit.ts';
 
 const windowSize = (): string => `${innerWidth} ${innerHeight}`;

@@ -6,7 +6,7 @@ import { verbatim } from '../../../design/model/message.ts';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useSession, useText, useWorkspace } from '../../platform/react/workspace.tsx';
-import type { VersionStorage } from '../../platform/version-storage.ts';
+import type { VersionStorage } from '../../platform/storage/version-storage.ts';
 import { Button } from '../../ui/button.tsx';
 import styles from './changes.module.css';
 import { acceptOrUndoChanges, type ChangeDecision } from './decide.ts';

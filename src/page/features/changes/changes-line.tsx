@@ -5,7 +5,7 @@ import { useNarrow } from '../../platform/react/narrow.ts';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
-import type { VersionStorage } from '../../platform/version-storage.ts';
+import type { VersionStorage } from '../../platform/storage/version-storage.ts';
 import { announce } from '../../ui/announce.ts';
 import { Button } from '../../ui/button.tsx';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';

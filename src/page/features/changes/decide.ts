@@ -5,10 +5,10 @@ import {
   renderMessage,
   type Message,
 } from '../../../design/model/message.ts';
-import { newVersion } from '../../platform/new-version.ts';
+import { newVersion } from '../../platform/storage/new-version.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
-import { storageErrorMessage } from '../../platform/storage-fault.ts';
-import type { VersionStorage } from '../../platform/version-storage.ts';
+import { storageErrorMessage } from '../../platform/storage/storage-fault.ts';
+import type { VersionStorage } from '../../platform/storage/version-storage.ts';
 import type { ShownComparison } from '../../store/comparison.ts';
 import { comparisonIn } from '../../store/mode.ts';
 import { resolveComparison } from './use-compared.ts';

@@ -3,7 +3,7 @@ import { act } from 'react';
 import { afterEach, expect, it } from 'vitest';
 import { emptyTopology } from '../../../design/model/topology.ts';
 import { WorkspaceProvider } from '../../platform/react/workspace.tsx';
-import type { StoredVersion, VersionStorage } from '../../platform/version-storage.ts';
+import type { StoredVersion, VersionStorage } from '../../platform/storage/version-storage.ts';
 import { createDocumentStore } from '../../store/document-store.ts';
 import { createPreferencesStore } from '../../store/preferences-store.ts';
 import { createSessionStore } from '../../store/session-store.ts';

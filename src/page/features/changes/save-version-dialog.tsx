@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, type ReactElement } from 'react';
 import { useDocument, useSession, useText, useWorkspace } from '../../platform/react/workspace.tsx';
-import { versionLimits, type VersionStorage } from '../../platform/version-storage.ts';
+import { versionLimits, type VersionStorage } from '../../platform/storage/version-storage.ts';
 import { useStoredDesign } from '../../platform/react/use-stored-design.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { announce } from '../../ui/announce.ts';

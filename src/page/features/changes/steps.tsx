@@ -3,7 +3,7 @@ import { useMemo, useState, type ReactNode } from 'react';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { hostListAsRunningDesign } from '../../../change/designs/infer-running-design.ts';
 import { planReport } from '../../../change/output/plan-report.ts';
-import { saveFile } from '../../platform/files.ts';
+import { saveFile } from '../../platform/browser/files.ts';
 import { runJob } from '../../platform/jobs/client.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
 import { useJob } from '../../platform/react/use-job.ts';
@@ -16,8 +16,8 @@ import { PlanView } from './plan-view.tsx';
 import { texts } from './texts.ts';
 import type { ComparedStates } from './use-compared.ts';
 import { isHostListVersion } from './use-sources.ts';
-import { downloadName } from '../../platform/download-name.ts';
-import { shownTitle } from '../../platform/shown-title.ts';
+import { downloadName } from '../../platform/export/download-name.ts';
+import { shownTitle } from '../../platform/export/shown-title.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 
 const fromList: Localized = {

@@ -1,15 +1,15 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { Topology } from '../../../design/model/topology.ts';
-import { newVersion } from '../../platform/new-version.ts';
+import { newVersion } from '../../platform/storage/new-version.ts';
 import { useDateTimeFormat } from '../../platform/react/use-date-time-format.ts';
 import { useDocument, useText } from '../../platform/react/workspace.tsx';
-import { storageErrorMessage } from '../../platform/storage-fault.ts';
+import { storageErrorMessage } from '../../platform/storage/storage-fault.ts';
 import {
   TooManyVersionsError,
   versionLimits,
   type StoredVersion,
   type VersionStorage,
-} from '../../platform/version-storage.ts';
+} from '../../platform/storage/version-storage.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { texts } from './texts.ts';
 

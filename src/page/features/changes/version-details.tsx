@@ -1,9 +1,9 @@
 import { ChevronRight, Download, Trash2 } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { fileSlug } from '../../../format/slug.ts';
-import { saveFile } from '../../platform/files.ts';
+import { saveFile } from '../../platform/browser/files.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import type { StoredVersion } from '../../platform/version-storage.ts';
+import type { StoredVersion } from '../../platform/storage/version-storage.ts';
 import { Button } from '../../ui/button.tsx';
 import { Failure } from '../../ui/failure.tsx';
 import { TextField } from '../../ui/text-field.tsx';

@@ -4,7 +4,7 @@ import { connectableElements, connectEach } from '../../../design/commands/wirin
 import { planSelectionMove, validMoveTargets } from '../../../design/commands/moving/move-into.ts';
 import type { Command } from '../../../design/commands/command.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { fuzzyMatch } from '../../platform/fuzzy.ts';
+import { fuzzyMatch } from '../../platform/search/fuzzy.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { kindNames, kindOf } from '../../platform/react/kind-icon.tsx';
 import { useSession, useText, useTopologyIndex } from '../../platform/react/workspace.tsx';

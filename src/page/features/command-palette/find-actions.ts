@@ -1,4 +1,4 @@
-import { fuzzyMatch, type TextRange } from '../../platform/fuzzy.ts';
+import { fuzzyMatch, type TextRange } from '../../platform/search/fuzzy.ts';
 import { actionGroups, type ActionGroup, type ActionId } from '../../platform/react/actions.tsx';
 
 /** An action with its searchable texts. */

@@ -1,8 +1,8 @@
 import type { Term } from '../../../help/glossary/term.ts';
 import { terms } from '../../../help/glossary/terms.ts';
 import { inLanguage, languages, type Language } from '../../../design/model/message.ts';
-import { fuzzyMatch, type TextRange } from '../../platform/fuzzy.ts';
-import { withSynonyms } from '../../platform/synonyms.ts';
+import { fuzzyMatch, type TextRange } from '../../platform/search/fuzzy.ts';
+import { withSynonyms } from '../../platform/search/synonyms.ts';
 
 export interface FoundTerm {
   readonly term: Term;

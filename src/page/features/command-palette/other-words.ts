@@ -1,5 +1,5 @@
 import type { ActionId } from '../../platform/react/actions.tsx';
-import { withSynonyms } from '../../platform/synonyms.ts';
+import { withSynonyms } from '../../platform/search/synonyms.ts';
 
 /** Extra search terms of actions: their former labels, and the main things that they offer. */
 const otherNames: Readonly<Partial<Record<ActionId, readonly string[]>>> = {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { isLocalOnlyUrl } from '../../../design/share/own-computer.ts';
-import { pageAddress } from '../../platform/page-address.ts';
+import { pageAddress } from '../../platform/browser/page-address.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useSession } from '../../platform/react/workspace.tsx';
 import { dialogData } from '../../store/open-dialog.ts';

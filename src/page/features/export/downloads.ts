@@ -2,11 +2,11 @@ import { localizedTexts, message } from '../../../design/model/message.ts';
 import { designToEmbed } from '../../../picture/files/job.ts';
 import { connectionCsv, exampleAddressNotes } from '../../../report/connection-table.ts';
 import { designPageFile, type PageFormat } from '../../../report/page-file.ts';
-import { saveFile } from '../../platform/files.ts';
-import { documentFooterOf } from '../../platform/formatted-design.ts';
+import { saveFile } from '../../platform/browser/files.ts';
+import { documentFooterOf } from '../../platform/export/formatted-design.ts';
 import { runJob } from '../../platform/jobs/client.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
-import { downloadName } from '../../platform/download-name.ts';
+import { downloadName } from '../../platform/export/download-name.ts';
 
 const texts = localizedTexts({
   failed: 'The page could not be written: {error}. The design is unchanged.',

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { svgMarkup } from '../../../format/svg-element.ts';
 import { preparePictureExport } from '../../../picture/files/drawn/prepare-picture-export.ts';
-import { browserPainter } from '../../platform/browser-painter.ts';
+import { browserPainter } from '../../platform/drawing/browser-painter.ts';
 import { useSession, useTopologyIndex } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { texts } from './texts.ts';

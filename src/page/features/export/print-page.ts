@@ -4,7 +4,7 @@ import { heading, type Block } from '../../../report/blocks/block.ts';
 import { renderTextSpans, type Inline } from '../../../report/blocks/inline.ts';
 import { designSummaryPage } from '../../../report/design-summary-page.ts';
 import type { SvgElement } from '../../../format/svg-element.ts';
-import { documentFooterOf } from '../../platform/formatted-design.ts';
+import { documentFooterOf } from '../../platform/export/formatted-design.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
 import styles from './print.module.css';
 

@@ -2,7 +2,7 @@ import { useState, type ReactNode } from 'react';
 import { mayListHosts, whyNoHostList } from '../../../design/commands/table/read-table.ts';
 import type { ImportFailure } from '../../../import/importer.ts';
 import { candidatesOf, hasKnownFormat, readAnyFile } from '../../../import/open/read-any-file.ts';
-import { parseFlowchart } from '../../platform/mermaid-parser.ts';
+import { parseFlowchart } from '../../platform/drawing/mermaid-parser.ts';
 import { useSession, useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';

@@ -3,7 +3,7 @@ import { importParsedDiagram } from '../../../import/mermaid/mermaid-file.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import type { Imported, ChosenReading } from '../../store/imported.ts';
-import { mayLeaveDesign } from '../../platform/may-leave-design.ts';
+import { mayLeaveDesign } from '../../platform/storage/may-leave-design.ts';
 
 const texts = localizedTexts({ step: 'Read {file} again' });
 

@@ -2,7 +2,7 @@ import { Columns2, CopyPlus, Download, Pencil, RotateCcw, Trash2 } from 'lucide-
 import { useEffect, useId, useRef, useState, type ReactElement, type RefObject } from 'react';
 import { fileSlug } from '../../../format/slug.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { saveFile } from '../../platform/files.ts';
+import { saveFile } from '../../platform/browser/files.ts';
 import { DesignPicture } from '../../platform/react/design-picture.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useDateTimeFormat } from '../../platform/react/use-date-time-format.ts';
@@ -12,7 +12,7 @@ import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './library.module.css';
 import { texts } from './texts.ts';
-import type { ListedDesign } from '../../platform/listed-design.ts';
+import type { ListedDesign } from '../../platform/storage/listed-design.ts';
 import { hasContent } from '../../../design/model/has-content.ts';
 import { DesignVerdict } from './design-verdict.tsx';
 

@@ -9,11 +9,14 @@ import {
 import { readDocument } from '../../../design/persistence/read-document.ts';
 import { canonicalDesignText } from '../../../design/persistence/canonical-text.ts';
 import { serialiseForStorage } from '../../../design/persistence/own-text.ts';
-import type { Added, DesignStorage } from '../../platform/design-storage.ts';
-import { chooseFiles, saveFile } from '../../platform/files.ts';
-import { newId } from '../../platform/new-id.ts';
-import type { StoredDesign } from '../../platform/stored-design.ts';
-import { TooManyVersionsError, type VersionStorage } from '../../platform/version-storage.ts';
+import type { Added, DesignStorage } from '../../platform/storage/design-storage.ts';
+import { chooseFiles, saveFile } from '../../platform/browser/files.ts';
+import { newId } from '../../platform/storage/new-id.ts';
+import type { StoredDesign } from '../../platform/storage/stored-design.ts';
+import {
+  TooManyVersionsError,
+  type VersionStorage,
+} from '../../platform/storage/version-storage.ts';
 
 /** A design from a zip, with its versions. */
 export interface RestoredDesign {

@@ -1,8 +1,8 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { hasContent } from '../../../design/model/has-content.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import type { DesignStorage } from '../../platform/design-storage.ts';
-import { readListedDesigns, type ListedDesign } from '../../platform/listed-design.ts';
+import type { DesignStorage } from '../../platform/storage/design-storage.ts';
+import { readListedDesigns, type ListedDesign } from '../../platform/storage/listed-design.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useDocument, useLanguage, useSession } from '../../platform/react/workspace.tsx';
 import { DesignVerdict } from './design-verdict.tsx';

@@ -1,6 +1,10 @@
 import { useEffect, useState, type ReactElement } from 'react';
-import { requestPersistence, storageUse, type StorageUse } from '../../platform/design-storage.ts';
-import { isSafari } from '../../platform/is-safari.ts';
+import {
+  requestPersistence,
+  storageUse,
+  type StorageUse,
+} from '../../platform/storage/design-storage.ts';
+import { isSafari } from '../../platform/browser/is-safari.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useLanguage } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';

@@ -1,8 +1,8 @@
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useState, type ReactNode } from 'react';
 import { message } from '../../../design/model/message.ts';
-import { writeClipboard } from '../../platform/clipboard.ts';
-import { mermaidToCopy } from '../../platform/mermaid-panel-state.ts';
+import { writeClipboard } from '../../platform/browser/clipboard.ts';
+import { mermaidToCopy } from '../../platform/drawing/mermaid-panel-state.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
 import { announce } from '../../ui/announce.ts';

@@ -9,12 +9,12 @@ import type { ParsedFlowchart } from '../../../import/flowchart.ts';
 import { message, type Localized, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { directionOf, reconcileTextEdits } from '../../../import/two-way/reconcile.ts';
-import { parseFlowchart } from '../../platform/mermaid-parser.ts';
+import { parseFlowchart } from '../../platform/drawing/mermaid-parser.ts';
 import {
   mermaidWork,
   trimmedDiagramText,
   type MermaidDraft,
-} from '../../platform/mermaid-panel-state.ts';
+} from '../../platform/drawing/mermaid-panel-state.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useDocument, useWorkspace } from '../../platform/react/workspace.tsx';
 import { flowchartDirectionOf } from './diagram-text.ts';

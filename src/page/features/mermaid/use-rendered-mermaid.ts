@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Size } from '../../../design/layout/rect.ts';
 import { message, type Message } from '../../../design/model/message.ts';
-import { drawDiagramImage, undrawable } from '../../platform/diagram-image.ts';
-import type { DiagramTheme } from '../../platform/mermaid-renderer.ts';
+import { drawDiagramImage, undrawable } from '../../platform/drawing/diagram-image.ts';
+import type { DiagramTheme } from '../../platform/drawing/mermaid-renderer.ts';
 import { createLatestOnlyRunner, type NewestOnly } from './newest-only.ts';
 
 /** Everything that determines a picture. */

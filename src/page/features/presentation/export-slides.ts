@@ -6,7 +6,7 @@ import { renderMessage, type Language, type Message } from '../../../design/mode
 import { slidePicture } from '../../../picture/slides/slide-picture.ts';
 import type { ToldSlide } from '../../../picture/slides/simulate-slide.ts';
 import { pictureColours } from '../../../picture/drawn/colours.ts';
-import { svgToPng } from '../../platform/svg-to-png.ts';
+import { svgToPng } from '../../platform/drawing/svg-to-png.ts';
 import { designTitle } from '../../../picture/design-title.ts';
 
 export interface ExportInput {

@@ -2,7 +2,7 @@ import { ArrowDown, ArrowUp, FileImage, Image, Play } from 'lucide-react';
 import { useRef, useState, type ReactElement } from 'react';
 import { message, type Localized } from '../../../design/model/message.ts';
 import type { Slide } from '../../../picture/slides/slides.ts';
-import { saveFile } from '../../platform/files.ts';
+import { saveFile } from '../../platform/browser/files.ts';
 import { startPresentation } from '../../platform/react/start-presentation.ts';
 import { useTheme } from '../../platform/react/theme.ts';
 import {
@@ -23,7 +23,7 @@ import { severityOfColour } from '../../platform/react/severity-of-colour.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useSlides, useDescribedSlides, type Slides } from './use-slides.ts';
 import { texts } from './texts.ts';
-import { downloadName } from '../../platform/download-name.ts';
+import { downloadName } from '../../platform/export/download-name.ts';
 
 const failed: Localized = {
   en: 'The pictures could not be created: {error}. The design is unchanged. Please report this.',

@@ -1,5 +1,5 @@
 import type { DBSchema } from 'idb';
-import { lazyDatabase } from '../database.ts';
+import { lazyDatabase } from '../storage/database.ts';
 import type { FileHandle } from './file-handle.ts';
 
 /** The file that a design is saved in, in addition to this browser. */

@@ -1,5 +1,5 @@
 import type { Language } from '../../../design/model/message.ts';
-import { preferenceStorage } from '../text-storage.ts';
+import { preferenceStorage } from '../storage/text-storage.ts';
 
 /** The stored preferences that a page needs before its first paint. */
 interface EarlyPreferences {

@@ -3,7 +3,7 @@
  * whose file is in `data-program` of this script.
  */
 import { languageTags } from '../../../design/model/message.ts';
-import { initialLanguage } from '../initial-language.ts';
+import { initialLanguage } from '../browser/initial-language.ts';
 import { applyTheme, readEarlyPreferences } from './early-preferences.ts';
 import { firstLookId } from './leave.ts';
 

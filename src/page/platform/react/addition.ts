@@ -8,7 +8,7 @@ import {
 } from '../../store/plan-palette-drop.ts';
 import type { PaletteItem } from '../../store/session-store.ts';
 import { suggestLocations } from '../../store/suggest-locations.ts';
-import { autoPlacedPredicate, storeAutoPlacements } from '../chosen-places.ts';
+import { autoPlacedPredicate, storeAutoPlacements } from '../storage/chosen-places.ts';
 import { topologyIndex, type Workspace } from './workspace.tsx';
 
 type Stores = Pick<Workspace, 'document' | 'session'>;

@@ -1,5 +1,5 @@
 import { localizedTexts, message, type Language } from '../../../design/model/message.ts';
-import { writeHtmlToClipboard } from '../clipboard.ts';
+import { writeHtmlToClipboard } from '../browser/clipboard.ts';
 import type { Workspace } from './workspace.tsx';
 
 const texts = localizedTexts({
@@ -16,7 +16,7 @@ export async function copyDocument(
   const { notify } = session.getState();
   try {
     await writeHtmlToClipboard(
-      import('../formatted-design.ts').then(({ formattedDesign }) =>
+      import('../export/formatted-design.ts').then(({ formattedDesign }) =>
         formattedDesign(topology, language),
       ),
     );

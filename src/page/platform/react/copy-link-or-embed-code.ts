@@ -1,5 +1,5 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import { writeClipboard } from '../clipboard.ts';
+import { writeClipboard } from '../browser/clipboard.ts';
 import type { Workspace } from './workspace.tsx';
 
 const texts = localizedTexts({
@@ -16,7 +16,7 @@ export async function copyLinkOrEmbedCode(
   what: 'link' | 'embed',
 ): Promise<void> {
   const { notify, set, language } = session.getState();
-  const making = import('../share-link-or-embed-code.ts').then(({ shareLinkOrEmbedCode }) =>
+  const making = import('../export/share-link-or-embed-code.ts').then(({ shareLinkOrEmbedCode }) =>
     shareLinkOrEmbedCode(document.getState().topology, what, language),
   );
   const isCopied = await writeClipboard(

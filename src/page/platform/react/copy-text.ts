@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
 import { message, type Localized, type Message } from '../../../design/model/message.ts';
 import type { SessionState } from '../../store/session-store.ts';
-import { writeClipboard } from '../clipboard.ts';
+import { writeClipboard } from '../browser/clipboard.ts';
 import { useWorkspace } from './workspace.tsx';
 
 const refused: Localized = {

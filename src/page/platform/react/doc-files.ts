@@ -3,12 +3,12 @@ import { localizedTexts, message, type Message } from '../../../design/model/mes
 import type { Topology } from '../../../design/model/topology.ts';
 import { PictureError } from '../../../picture/files/painter.ts';
 import { fileTypeOf, type FileFormat } from '../../../picture/files/registry.ts';
-import type { PageDocFile } from '../doc-file.ts';
-import { saveFile } from '../files.ts';
-import { copyPng } from '../picture-clipboard.ts';
+import type { PageDocFile } from '../export/doc-file.ts';
+import { saveFile } from '../browser/files.ts';
+import { copyPng } from '../browser/picture-clipboard.ts';
 import { notifyCopyResult } from './copy-text.ts';
 import { useWorkspace } from './workspace.tsx';
-import { downloadName } from '../download-name.ts';
+import { downloadName } from '../export/download-name.ts';
 
 const texts = localizedTexts({
   copied: 'Copied.',

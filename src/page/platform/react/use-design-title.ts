@@ -1,4 +1,4 @@
-import { shownTitle } from '../shown-title.ts';
+import { shownTitle } from '../export/shown-title.ts';
 import { topologyIndex, useDocument, useLanguage } from './workspace.tsx';
 
 /** The `shownTitle` of the open design. It shares the index with the canvas. */

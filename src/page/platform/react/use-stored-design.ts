@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Topology } from '../../../design/model/topology.ts';
-import { readStoredDesign, type StoredDesign } from '../stored-design.ts';
+import { readStoredDesign, type StoredDesign } from '../storage/stored-design.ts';
 import { useText } from './workspace.tsx';
 
 /** The result of reading a stored design. Both fields are null while it loads. */

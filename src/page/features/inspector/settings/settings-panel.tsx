@@ -11,7 +11,7 @@ import {
   propertyValueLabel,
 } from '../../../../design/model/properties/registry.ts';
 import { emptyTopology } from '../../../../design/model/topology.ts';
-import { findSettings } from '../../../platform/find-settings.ts';
+import { findSettings } from '../../../platform/search/find-settings.ts';
 import { cellOfSetting, showSettings } from '../../../platform/react/show-settings.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import {

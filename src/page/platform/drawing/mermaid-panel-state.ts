@@ -1,0 +1,85 @@
+import { createStore } from 'zustand';
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { viewIds } from '../../../design/model/schema/views.ts';
+import { captionOf } from '../../../picture/files/drawn/caption.ts';
+import { mermaidBlock } from '../../../picture/files/formats/markdown.ts';
+import { downgradeForOldMermaid } from '../../../picture/files/page-text.ts';
+import {
+  drawViewWithPanelOptions,
+  defaultViewOf,
+  offeredViews,
+} from '../../../picture/mermaid/short-view.ts';
+import { withoutVerdict } from '../../../picture/mermaid/title.ts';
+import type { Diagram, ViewId } from '../../../picture/mermaid/view.ts';
+import { topologyIndex, type Workspace } from '../react/workspace.tsx';
+
+/** An edited Mermaid text, and the drawing that it started from. */
+export interface MermaidDraft {
+  readonly text: string;
+  readonly drawn: Diagram;
+}
+
+/** What the user has done in the Mermaid panel of one design. */
+export interface MermaidWork {
+  /** Absent until the user chooses a view or types in one. */
+  readonly view?: ViewId;
+  readonly drafts?: { readonly [View in ViewId]?: MermaidDraft | undefined };
+}
+
+/**
+ * The state of the Mermaid panel, by design id. It survives closing the panel and edits on the
+ * canvas.
+ */
+export const mermaidWork = createStore<Readonly<Record<string, MermaidWork | undefined>>>(
+  () => ({}),
+);
+
+/**
+ * The views that have a tab in the Mermaid panel: those offered for the design, and any with a
+ * draft that the user typed.
+ */
+export function mermaidTabsOf(
+  index: TopologyIndex,
+  work: MermaidWork | undefined,
+): readonly ViewId[] {
+  const offered = offeredViews(index);
+  return viewIds.filter((id) => offered.includes(id) || work?.drafts?.[id] !== undefined);
+}
+
+/** The view that the user chose, or the default view if that one has no tab. */
+export function shownMermaidView(index: TopologyIndex, work: MermaidWork | undefined): ViewId {
+  return mermaidTabsOf(index, work).find((id) => id === work?.view) ?? defaultViewOf(index);
+}
+
+/** A diagram's text without the last line end, which an editor would show as an empty line. */
+export function trimmedDiagramText({ text }: Diagram): string {
+  return text.trimEnd();
+}
+
+/** Returns the text of the Mermaid panel as its button “Copy” gives it, even if the panel is closed. */
+export function mermaidToCopy({ document, session, preferences }: Workspace): string {
+  const { designId, topology } = document.getState();
+  const {
+    mermaidComponents,
+    mermaidAddresses,
+    mermaidDirections,
+    mermaidTitle,
+    mermaidAsMarkdown,
+  } = preferences.getState();
+  const index = topologyIndex(topology);
+  const work = mermaidWork.getState()[designId];
+  const view = shownMermaidView(index, work);
+  const { language } = session.getState();
+  const options = {
+    language,
+    caption: mermaidTitle ? captionOf(index, { language }) : undefined,
+    components: mermaidComponents,
+    addresses: mermaidAddresses,
+    direction: mermaidDirections[view],
+  };
+  const draft = work?.drafts?.[view];
+  const text = draft
+    ? withoutVerdict(draft.text)
+    : downgradeForOldMermaid(trimmedDiagramText(drawViewWithPanelOptions(index, view, options)));
+  return mermaidAsMarkdown ? mermaidBlock(text) : text;
+}

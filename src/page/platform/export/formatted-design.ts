@@ -1,0 +1,33 @@
+import { base64 } from '@scure/base';
+import { pageForClipboard, type PageFoot } from '../../../report/formatted-page.ts';
+import type { Language } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { PictureError } from '../../../picture/files/painter.ts';
+import { pictureColours } from '../../../picture/drawn/colours.ts';
+import { designLink } from './design-link.ts';
+import { runJob } from '../jobs/client.ts';
+import { svgToPng } from '../drawing/svg-to-png.ts';
+
+/**
+ * The design as formatted text. Its picture is a PNG, which all editors accept, at double
+ * resolution.
+ * @throws PictureError if the picture cannot be drawn
+ */
+export async function formattedDesign(
+  topology: Topology,
+  language: Language,
+): Promise<ReturnType<typeof pageForClipboard>> {
+  const page = await runJob('documentPage', { topology, language });
+  const made = await svgToPng(page.picture.svg, pictureColours.light.ground, 2);
+  if (!made.ok) throw new PictureError(made.message);
+  const png = `data:image/png;base64,${base64.encode(new Uint8Array(await made.png.arrayBuffer()))}`;
+  return pageForClipboard(page, png, documentFooterOf(topology, language));
+}
+
+/** Today's date, and a link that opens the design if readers can reach this page. */
+export function documentFooterOf(topology: Topology, language: Language): PageFoot {
+  const date = new Intl.DateTimeFormat(language === 'en' ? 'en-GB' : language, {
+    dateStyle: 'long',
+  }).format();
+  return { date, link: designLink(topology, language) };
+}

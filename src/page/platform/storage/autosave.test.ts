@@ -1,0 +1,343 @@
+// @vitest-environment jsdom
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { Command } from '../../../design/commands/command.ts';
+import { blankTopology } from '../../../design/model/blank-topology.ts';
+import { emptyTopology } from '../../../design/model/topology.ts';
+import { writeDocument } from '../../../design/persistence/write-document.ts';
+import { createDocumentStore, type DocumentStore } from '../../store/document-store.ts';
+import { autosaveDelay, retryDelay, startAutosave, type Autosave } from './autosave.ts';
+import type { DesignStorage } from './design-storage.ts';
+import { readStoredDesign, type StoredDesign } from './stored-design.ts';
+
+/** The storage of one browser, shared by several pages. */
+class Shared {
+  readonly records = new Map<string, StoredDesign>();
+  readonly #pages: ((id: string) => void)[] = [];
+  full = false;
+
+  page({ deaf = false } = {}): DesignStorage {
+    const own: ((id: string) => void)[] = [];
+    const put = (design: StoredDesign): void => {
+      if (this.full) throw new DOMException('full', 'QuotaExceededError');
+      this.records.set(design.id, design);
+      for (const listener of this.#pages) if (!own.includes(listener)) listener(design.id);
+    };
+    const storage: Partial<DesignStorage> = {
+      save: async (design, over) => {
+        await Promise.resolve();
+        const kept = this.records.get(design.id);
+        if (kept !== undefined && kept.text !== design.text && !over.has(kept.text)) return kept;
+        put(design);
+        return undefined;
+      },
+      saveAtOnce: (design) => Promise.resolve(put(design)),
+      canSaveAtOnce: () => !this.full,
+      change: (id, make) => Promise.resolve(put(make(this.records.get(id)!))),
+      remove: ([id = '']) => {
+        this.records.delete(id);
+        for (const listener of this.#pages) if (!own.includes(listener)) listener(id);
+        return Promise.resolve();
+      },
+      load: (id) => Promise.resolve(this.records.get(id)),
+      onChange: (listener) => {
+        own.push(listener);
+        if (!deaf) this.#pages.push(listener);
+        return () => undefined;
+      },
+    };
+    return storage as DesignStorage;
+  }
+
+  names(): string[] {
+    return [...this.records.values()].map(({ name }) => name).toSorted();
+  }
+}
+
+interface Page {
+  readonly store: DocumentStore;
+  readonly autosave: Autosave;
+  readonly states: string[];
+  readonly parted: string[];
+  readonly removed: boolean[];
+  followed: number;
+}
+
+const rename = (name: string): Command => ({
+  type: 'update-settings',
+  part: 'metadata',
+  patch: { name },
+});
+const pages: Page[] = [];
+
+function openAutosavingPage(storage: DesignStorage, id = 'one', name = 'start'): Page {
+  const store = createDocumentStore(id, emptyTopology(name));
+  const states: string[] = [];
+  const parted: string[] = [];
+  const removed: boolean[] = [];
+  const autosave = startAutosave(
+    store,
+    storage,
+    {
+      onState: (state) => states.push(state),
+      onFollowed: () => (page.followed += 1),
+      onRemoved: (forGood) => removed.push(forGood),
+      onParted: ({ name: theirs }) => parted.push(theirs),
+    },
+    () => 1,
+  );
+  const page: Page = { store, autosave, states, parted, removed, followed: 0 };
+  pages.push(page);
+  return page;
+}
+
+const nameOf = ({ store }: Page): string => store.getState().topology.metadata.name;
+const edit = ({ store }: Page, name: string): void => void store.getState().dispatch(rename(name));
+const waitForAutosave = (): Promise<unknown> => vi.advanceTimersByTimeAsync(autosaveDelay);
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => {
+  for (const { autosave } of pages.splice(0)) autosave.dispose();
+  vi.useRealTimers();
+});
+
+describe('one tab', () => {
+  it('saves the first edit at once, the following ones after a pause, and later ones over them', async () => {
+    const shared = new Shared();
+    const page = openAutosavingPage(shared.page());
+    edit(page, 'first');
+    await vi.advanceTimersByTimeAsync(0);
+    expect(shared.names()).toEqual(['first']);
+    edit(page, 'fir');
+    await vi.advanceTimersByTimeAsync(autosaveDelay / 2);
+    expect(shared.names()).toEqual(['first']);
+    await waitForAutosave();
+    expect(shared.names()).toEqual(['fir']);
+    edit(page, 'second');
+    // Two overlapping writes from one page must not count as a conflict.
+    const first = page.autosave.flush();
+    edit(page, 'third');
+    await Promise.all([first, page.autosave.flush()]);
+    expect(shared.names()).toEqual(['third']);
+    expect(page.parted).toEqual([]);
+    expect(page.states.at(-1)).toBe('saved');
+  });
+
+  it('reports a failure, and continues once there is space', async () => {
+    const shared = new Shared();
+    const page = openAutosavingPage(shared.page());
+    shared.full = true;
+    edit(page, 'lost?');
+    await waitForAutosave();
+    expect(page.states.at(-1)).toBe('failed');
+    shared.full = false;
+    edit(page, 'kept');
+    await waitForAutosave();
+    expect(shared.names()).toEqual(['kept']);
+    expect([page.states.at(-1), page.parted]).toEqual(['saved', []]);
+  });
+
+  it('saves without another edit once there is space', async () => {
+    const shared = new Shared();
+    const page = openAutosavingPage(shared.page());
+    shared.full = true;
+    edit(page, 'waiting');
+    await vi.advanceTimersByTimeAsync(3 * retryDelay);
+    expect(page.states.at(-1)).toBe('failed');
+    shared.full = false;
+    await vi.advanceTimersByTimeAsync(retryDelay);
+    expect(shared.names()).toEqual(['waiting']);
+    expect([page.states.at(-1), page.autosave.losesEdits()]).toEqual(['saved', false]);
+    expect(vi.getTimerCount()).toBe(0);
+  });
+
+  it('knows if closing the page would lose edits', async () => {
+    const shared = new Shared();
+    const page = openAutosavingPage(shared.page());
+    const { losesEdits } = page.autosave;
+    edit(page, 'pending');
+    expect(losesEdits()).toBe(false);
+    shared.full = true;
+    expect(losesEdits()).toBe(true);
+    await waitForAutosave();
+    expect(losesEdits()).toBe(true);
+    shared.full = false;
+    edit(page, 'saved');
+    await waitForAutosave();
+    expect(losesEdits()).toBe(false);
+  });
+
+  it('loses nothing if a design was opened and not edited', async () => {
+    const shared = new Shared();
+    shared.full = true;
+    const page = openAutosavingPage(shared.page());
+    page.store.getState().open('two', emptyTopology('a template'));
+    await waitForAutosave();
+    expect([page.states.at(-1), page.autosave.losesEdits()]).toEqual(['failed', false]);
+  });
+
+  it('saves at once when the page closes, including pending edits', () => {
+    const shared = new Shared();
+    const page = openAutosavingPage(shared.page());
+    edit(page, 'edited');
+    void page.autosave.flush();
+    edit(page, 'and left');
+    dispatchEvent(new Event('pagehide'));
+    expect(shared.names()).toEqual(['and left']);
+  });
+
+  it('saves what a field hands over only when it loses the focus', () => {
+    const shared = new Shared();
+    const page = openAutosavingPage(shared.page());
+    const field = document.body.appendChild(document.createElement('input'));
+    field.addEventListener('blur', () => edit(page, 'typed'));
+    field.focus();
+    dispatchEvent(new Event('pagehide'));
+    field.remove();
+    expect(shared.names()).toEqual(['typed']);
+  });
+
+  it('saves the last edit of a design before another one is opened', async () => {
+    const shared = new Shared();
+    const page = openAutosavingPage(shared.page());
+    edit(page, 'left');
+    page.store.getState().open('two', emptyTopology('next'));
+    await waitForAutosave();
+    expect(shared.names()).toEqual(['left', 'next']);
+  });
+
+  it('saves a new design only after its first edit', async () => {
+    const shared = new Shared();
+    const page = openAutosavingPage(shared.page(), 'one', 'old');
+    page.store.getState().open('new', blankTopology());
+    await waitForAutosave();
+    expect([shared.names(), page.states.at(-1)]).toEqual([[], 'saved']);
+    page.store.getState().open('newer', blankTopology());
+    dispatchEvent(new Event('pagehide'));
+    expect(shared.names()).toEqual([]);
+    edit(page, 'named');
+    page.store.getState().undo();
+    await waitForAutosave();
+    expect(shared.names()).toEqual(['untitled']);
+  });
+
+  it('accepts a design in the format of an older version', async () => {
+    const shared = new Shared();
+    const text = writeDocument(emptyTopology('start'));
+    const stored = { id: 'one', name: 'start', savedAt: 0, text };
+    shared.records.set('one', stored);
+    const reading = await readStoredDesign(stored);
+    const page = openAutosavingPage(shared.page(), 'two');
+    if (reading.ok) page.store.getState().open('one', reading.topology);
+    edit(page, 'edited');
+    await waitForAutosave();
+    expect([shared.names(), page.parted]).toEqual([['edited'], []]);
+  });
+
+  it('continues when the browser restores the closed page', async () => {
+    const shared = new Shared();
+    const page = openAutosavingPage(shared.page());
+    edit(page, 'left');
+    dispatchEvent(new Event('pagehide'));
+    edit(page, 'back');
+    await waitForAutosave();
+    expect([shared.names(), page.parted]).toEqual([['back'], []]);
+  });
+});
+
+describe('two tabs with the same design', () => {
+  it('follow each other while only one is edited', async () => {
+    const shared = new Shared();
+    const [a, b] = [openAutosavingPage(shared.page()), openAutosavingPage(shared.page())];
+    edit(a, 'by a');
+    await waitForAutosave();
+    expect([nameOf(b), b.followed]).toEqual(['by a', 1]);
+    edit(a, 'by a again');
+    await waitForAutosave();
+    // The other tab's changes can be undone here as one step, even after that tab was closed.
+    expect(b.store.getState().history.past).toHaveLength(1);
+    b.store.getState().undo();
+    await waitForAutosave();
+    expect([nameOf(a), nameOf(b)]).toEqual(['start', 'start']);
+    edit(b, 'by b');
+    await waitForAutosave();
+    expect([nameOf(a), a.followed]).toEqual(['by b', 2]);
+    // A change from another tab is not saved again, or the tabs would trigger each other forever.
+    await waitForAutosave();
+    expect([a.followed, b.followed, shared.records.size]).toEqual([2, 2, 1]);
+  });
+
+  it('keep both states if both are edited at once', async () => {
+    const shared = new Shared();
+    const [a, b] = [openAutosavingPage(shared.page()), openAutosavingPage(shared.page())];
+    edit(a, 'by a');
+    edit(b, 'by b');
+    await waitForAutosave();
+    expect(shared.names()).toEqual(['by a', 'by b']);
+    expect([nameOf(a), nameOf(b)]).toEqual(['by a', 'by b']);
+    expect([a.parted, b.parted]).toEqual([[], ['by a']]);
+    expect(b.store.getState().designId).not.toBe('one');
+    expect(b.store.getState().history.past).toHaveLength(1);
+    // From now on they are two designs.
+    edit(a, 'a again');
+    edit(b, 'b again');
+    await waitForAutosave();
+    expect(shared.names()).toEqual(['a again', 'b again']);
+  });
+
+  it('keep both states if one tab missed a change', async () => {
+    const shared = new Shared();
+    const [a, b] = [
+      openAutosavingPage(shared.page()),
+      openAutosavingPage(shared.page({ deaf: true })),
+    ];
+    edit(a, 'by a');
+    await waitForAutosave();
+    expect(nameOf(b)).toBe('start');
+    edit(b, 'by b');
+    await waitForAutosave();
+    expect(shared.names()).toEqual(['by a', 'by b']);
+    expect(b.parted).toEqual(['by a']);
+  });
+
+  it('report a deletion in the other tab, which the next edit reverts', async () => {
+    const shared = new Shared();
+    const [page, other] = [openAutosavingPage(shared.page()), shared.page()];
+    edit(page, 'mine');
+    await waitForAutosave();
+    await other.change('one', (design) => ({ ...design, trashedAt: 1 }));
+    await waitForAutosave();
+    expect([nameOf(page), page.removed]).toEqual(['mine', [false]]);
+    edit(page, 'back');
+    await waitForAutosave();
+    expect(shared.records.get('one')).not.toHaveProperty('trashedAt');
+    await other.remove(['one']);
+    await waitForAutosave();
+    expect(page.removed).toEqual([false, true]);
+    edit(page, 'back again');
+    await waitForAutosave();
+    expect([shared.names(), page.parted]).toEqual([['back again'], []]);
+  });
+
+  it('ignore the deletion of a design that is no longer open', async () => {
+    const shared = new Shared();
+    const [page, other] = [openAutosavingPage(shared.page()), shared.page()];
+    edit(page, 'mine');
+    await waitForAutosave();
+    // The design is trashed and this page opens another one before it learns of that.
+    void other.change('one', (design) => ({ ...design, trashedAt: 1 }));
+    page.store.getState().open('two', emptyTopology('another'));
+    await waitForAutosave();
+    expect(page.removed).toEqual([]);
+  });
+
+  it('ignore each other if their designs differ', async () => {
+    const shared = new Shared();
+    const [a, b] = [
+      openAutosavingPage(shared.page()),
+      openAutosavingPage(shared.page(), 'two', 'other'),
+    ];
+    edit(a, 'by a');
+    await waitForAutosave();
+    expect([nameOf(b), b.followed]).toEqual(['other', 0]);
+  });
+});

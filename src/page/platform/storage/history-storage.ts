@@ -1,0 +1,92 @@
+import type { DBSchema } from 'idb';
+import { historyLimit, type History } from '../../../design/commands/history.ts';
+import { message } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { holdSameDesign } from '../../../design/persistence/canonical-text.ts';
+import { parseStoredDesign, serialiseForStorage } from '../../../design/persistence/own-text.ts';
+import { lazyDatabase } from './database.ts';
+
+/** The undo and redo steps of a design. */
+export type UndoSteps = Pick<History, 'past' | 'future'>;
+
+interface Row extends UndoSteps {
+  readonly designId: string;
+  /** Milliseconds since 1970. */
+  readonly savedAt: number;
+  /** The design that the steps belong to. */
+  readonly topology: Topology;
+}
+
+interface HistorySchema extends DBSchema {
+  steps: { key: string; value: Row; indexes: { savedAt: number } };
+}
+
+/** Number of designs whose steps are stored, and of steps in each direction. */
+const most = { designs: 10, steps: historyLimit };
+
+const database = lazyDatabase<HistorySchema>('quorate-history', (db) => {
+  db.createObjectStore('steps', { keyPath: 'designId' }).createIndex('savedAt', 'savedAt');
+});
+
+/**
+ * Stores the undo steps of a design in this browser. IndexedDB keeps the parts that steps share only
+ * once, so all steps are little larger than the design.
+ */
+export async function saveUndoSteps(
+  designId: string,
+  topology: Topology,
+  { past, future }: UndoSteps,
+): Promise<void> {
+  const transaction = (await database()).transaction('steps', 'readwrite');
+  const { store } = transaction;
+  await store.put({
+    designId,
+    savedAt: Date.now(),
+    topology,
+    past: past.slice(-most.steps),
+    future: future.slice(0, most.steps),
+  });
+  const oldest = await store.index('savedAt').getAllKeys();
+  await Promise.all(oldest.slice(0, -most.designs).map((key) => store.delete(key)));
+  await transaction.done;
+}
+
+/** Loads the stored undo steps of a design. `text` is the saved design at which they must end. */
+export async function loadUndoSteps(
+  designId: string,
+  text: string,
+): Promise<UndoSteps | undefined> {
+  const row = await (await database()).get('steps', designId);
+  return row && undoStepsEndingAt(text, row);
+}
+
+const latest = message({ en: 'Latest edits' });
+
+/**
+ * Returns undo steps that end at the saved design `text`. Edits made after the steps were stored
+ * become one step, “Latest edits”. Undefined if the steps have an outdated format.
+ */
+export function undoStepsEndingAt(
+  text: string,
+  { topology, past, future }: UndoSteps & Pick<Row, 'topology'>,
+): UndoSteps | undefined {
+  const isWhole = serialiseForStorage(topology) === text;
+  const steps = isWhole
+    ? { past, future }
+    : { past: [...past, { topology, label: latest }], future: [] };
+  const states = [steps.past[0], steps.past.at(-1), steps.future[0]];
+  return states.every((step) => step === undefined || hasCurrentFormat(step.topology))
+    ? steps
+    : undefined;
+}
+
+export async function deleteUndoSteps(designId: string): Promise<void> {
+  await (await database()).delete('steps', designId);
+}
+
+/** Whether a design has all properties that this version expects, so that it can be shown as is. */
+function hasCurrentFormat(topology: Topology): boolean {
+  const text = serialiseForStorage(topology);
+  const read = parseStoredDesign(text);
+  return read !== undefined && holdSameDesign(text, serialiseForStorage(read));
+}

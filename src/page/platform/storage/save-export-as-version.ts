@@ -1,0 +1,21 @@
+import type { Topology } from '../../../design/model/topology.ts';
+import { shortHashOfDesignText } from '../../../design/persistence/topology-hash.ts';
+import { newVersion } from './new-version.ts';
+import type { VersionStorage } from './version-storage.ts';
+
+/** Saves an exported design as a version, unless the last export had the same files. */
+export async function saveExportAsVersion(
+  versions: Pick<VersionStorage, 'list' | 'add'>,
+  designId: string,
+  topology: Topology,
+): Promise<void> {
+  const version = newVersion(designId, topology, { name: '', note: '', origin: 'export' });
+  const last = (await versions.list(designId)).find(({ origin }) => origin === 'export');
+  if (
+    last !== undefined &&
+    shortHashOfDesignText(last.text) === shortHashOfDesignText(version.text)
+  ) {
+    return;
+  }
+  await versions.add(version);
+}
