@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { buildBundle } from '../../src/bundle/bundle.ts';
 import { fileAt } from '../../src/bundle/files.ts';
-import { firewallUnitPath } from '../../src/bundle/firewall.ts';
+import { firewallUnitPath } from '../../src/bundle/network/firewall.ts';
 import { planChange } from '../../src/change/make-plan.ts';
 import { planBundle } from '../../src/change/output/plan-bundle.ts';
 import type { Topology } from '../../src/design/model/topology.ts';

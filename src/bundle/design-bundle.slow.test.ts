@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { zipBundle } from './zip.ts';
+import { zipBundle } from './zip/zip.ts';
 import { templates } from '../design/model/templates/registry.ts';
 import { buildDesignBundle } from './design-bundle.ts';
 

@@ -3,7 +3,7 @@ import { templates } from '../design/model/templates/registry.ts';
 import { topology } from '../testing/topology-builder.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { buildDesignBundle } from './design-bundle.ts';
-import { mostHostsInPicture } from './readme-picture.ts';
+import { mostHostsInPicture } from './documents/readme-picture.ts';
 
 describe('buildDesignBundle', () => {
   it('adds the diagrams and the verdict to the configs', () => {

@@ -1,4 +1,4 @@
-import { testPods } from '../../../src/bundle/test-pods.ts';
+import { testPods } from '../../../src/bundle/checks/test-pods.ts';
 import type { SiteHost } from '../../../src/design/site/site.ts';
 import type { WholeStage } from './stage.ts';
 

@@ -8,11 +8,11 @@ import type { Site, SiteHost } from '../../design/site/site.ts';
 import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
 import { hostFilesByPath } from '../files.ts';
-import { modulesPackage, nodeModules, type NeedsOfHost } from '../host-requirements.ts';
+import { modulesPackage, nodeModules, type NeedsOfHost } from '../checks/host-requirements.ts';
 import type { ProgramName } from '../install-script/packages.ts';
 import { installedRolesOf, requiredPrograms } from '../install-script/roles.ts';
 import { nodeProxyHosts } from '../load-balancer/node-proxy.ts';
-import { needsOfHost } from '../select-host-requirements.ts';
+import { needsOfHost } from '../checks/select-host-requirements.ts';
 
 const texts = localizedTexts({
   needs: '**On {hosts},** you need {needs}.',

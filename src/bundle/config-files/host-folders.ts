@@ -9,7 +9,7 @@ import type { BundleFile, ExportContext } from '../exporter.ts';
 import { fileAt, hostFilesByPath } from '../files.ts';
 import { vrrpNamesWithPassword } from '../install-script/install.ts';
 import { keepalivedConfPath } from '../load-balancer/keepalived.ts';
-import { withoutPasswords } from '../topology-json.ts';
+import { withoutPasswords } from '../documents/topology-json.ts';
 import { hostsWithFiles } from './copy-steps.ts';
 import { externalMembersWithFiles } from './external-etcd-steps.ts';
 

@@ -29,7 +29,7 @@ import {
 } from './placed-steps.ts';
 import { endpointCheckSteps } from './endpoint-checks.ts';
 import { closingTexts } from '../closing/readme-texts.ts';
-import type { Instruction } from '../readme-step.ts';
+import type { Instruction } from '../documents/readme-step.ts';
 import { rancherStartOutcome, rancherTexts } from '../distribution-configs/rancher-texts.ts';
 
 const texts = localizedTexts({

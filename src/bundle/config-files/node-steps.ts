@@ -4,7 +4,7 @@ import { apiAddressesForHostsFile, dnsName } from '../../design/site/api-endpoin
 import type { SiteHost } from '../../design/site/site.ts';
 import { inlineCode, joinSentences } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
-import { nodeModules } from '../host-requirements.ts';
+import { nodeModules } from '../checks/host-requirements.ts';
 import { containerdDropInFolder } from '../kubernetes/containerd.ts';
 import { hostsScriptPath } from './hosts-script.ts';
 import { stepsOnHosts, type ConfigStep } from './placed-steps.ts';

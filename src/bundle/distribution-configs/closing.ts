@@ -13,7 +13,7 @@ import { chartRegistryTask, pluginCharts } from '../pod-network/charts.ts';
 import { cniManifestCommand } from '../pod-network/pod-network.ts';
 import { chainCommands, onHost, retryCommand } from '../shell/remote.ts';
 import { orderedNetworks, type AddressedHost, type ClusterNodes } from './nodes.ts';
-import type { ReadmeStep } from '../readme-step.ts';
+import type { ReadmeStep } from '../documents/readme-step.ts';
 import { closingTexts } from '../closing/readme-texts.ts';
 
 const texts = localizedTexts({

@@ -3,7 +3,7 @@ import type { Localized } from '../../design/model/message.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { BundleFile } from '../exporter.ts';
 import type { ClusterNodes } from './nodes.ts';
-import type { ReadmeStep } from '../readme-step.ts';
+import type { ReadmeStep } from '../documents/readme-step.ts';
 
 /** What the README says about one installer. */
 export interface InstallerGuide {

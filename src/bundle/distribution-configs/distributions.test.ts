@@ -9,7 +9,7 @@ import {
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
-import { readinessOf } from '../readiness.ts';
+import { readinessOf } from '../draft/readiness.ts';
 
 function bundleOf(shape: DistributionShape, cluster: Partial<Cluster> = {}) {
   const design = distributionDesign(shape);

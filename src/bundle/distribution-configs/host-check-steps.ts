@@ -1,9 +1,9 @@
 import { joinSentences, joinWithSpaces, type Inline } from '../../report/blocks/inline.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
 import { fileAt } from '../files.ts';
-import { hostChecksPath } from '../host-checks.ts';
+import { hostChecksPath } from '../checks/host-checks.ts';
 import { describeLogin } from '../runbook/on-script.ts';
-import type { ReadmeStep } from '../readme-step.ts';
+import type { ReadmeStep } from '../documents/readme-step.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 
 const texts = localizedTexts({

@@ -5,7 +5,7 @@ import type { ClusterNodes } from './nodes.ts';
 import { rancherProgram } from './rancher-commands.ts';
 import { rancherFolder, rancherUnit, type RancherId } from './rancher.ts';
 import { rancherStartOutcome } from './rancher-texts.ts';
-import { variableStep, type ReadmeStep } from '../readme-step.ts';
+import { variableStep, type ReadmeStep } from '../documents/readme-step.ts';
 
 const texts = localizedTexts({
   stop: 'First try to start the failed hosts, because etcd then recovers automatically. If they are permanently lost, make sure that they stay off, and stop the other servers.',

@@ -23,7 +23,7 @@ import {
 } from './rancher-commands.ts';
 import { rancherRecoverySteps } from './rancher-quorum.ts';
 import { postInstallReadmeSteps } from './closing.ts';
-import type { ReadmeStep } from '../readme-step.ts';
+import type { ReadmeStep } from '../documents/readme-step.ts';
 import { closingTexts } from '../closing/readme-texts.ts';
 import { rancherStartOutcome, rancherTexts } from './rancher-texts.ts';
 

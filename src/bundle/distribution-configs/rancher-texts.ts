@@ -1,6 +1,6 @@
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
-import type { StepOutcome } from '../readme-step.ts';
+import type { StepOutcome } from '../documents/readme-step.ts';
 import { rancherUnit, type RancherId, type RancherMode } from './rancher.ts';
 
 /** The texts that the READMEs of both downloads share. */

@@ -12,7 +12,7 @@ import {
 import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import type { ExportContext, Exporter } from '../exporter.ts';
-import { hostChecksPath } from '../host-checks.ts';
+import { hostChecksPath } from '../checks/host-checks.ts';
 import { copyImagesCommand } from '../shell/copy-images.ts';
 import { sourceFiles } from '../shell/package-source.ts';
 import {

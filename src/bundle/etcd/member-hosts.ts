@@ -2,7 +2,7 @@ import type { BundleFile, ExportContext, Note, Remarks } from '../exporter.ts';
 import { hostFilesByPath } from '../files.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import { kubeadmFolder } from '../shell/remote.ts';
-import { dependentFileNotes } from '../notes.ts';
+import { dependentFileNotes } from '../draft/notes.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { etcdEnvPath } from './etcd.ts';
 

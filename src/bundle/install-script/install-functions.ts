@@ -1,6 +1,6 @@
 import { toolVersion } from '../../design/model/version.ts';
 import { shellComments } from '../../format/shell.ts';
-import { markHostFunction } from '../host-mark.ts';
+import { markHostFunction } from './host-mark.ts';
 import { keepChainFunction } from '../kubernetes/company-ca.ts';
 import { containerdFunctions } from './containerd.ts';
 import { interfaceFunction } from './find-interface.ts';

@@ -1,6 +1,6 @@
 import { defineFunction, shellComments } from '../../format/shell.ts';
-import { firewallFolder } from '../firewall.ts';
-import { hostNeeds } from '../host-requirements.ts';
+import { firewallFolder } from '../network/firewall.ts';
+import { hostNeeds } from '../checks/host-requirements.ts';
 import { replacedFilesFolder } from '../shell/remote.ts';
 
 /** This file has the shell functions that every host's `install.sh` calls, as lines of POSIX sh. */

@@ -1,6 +1,6 @@
 import { defineFunction, shellComments } from '../../format/shell.ts';
 import { etcdInstallScript } from '../etcd/programs.ts';
-import { modulesPackage, nodeModules } from '../host-requirements.ts';
+import { modulesPackage, nodeModules } from '../checks/host-requirements.ts';
 import { haproxyConfPath, haproxyUserFolder } from '../load-balancer/haproxy.ts';
 import { activeNodeProxyManifest, nodeProxyManifest } from '../shell/remote.ts';
 

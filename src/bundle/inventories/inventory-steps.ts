@@ -19,8 +19,8 @@ import type { ExportContext } from '../exporter.ts';
 import { describeLogin } from '../runbook/on-script.ts';
 import { chainCommands, onAll, onHost } from '../shell/remote.ts';
 import { hostFiles, kubeaszClusterName, kubekeyConfigFile } from './host-files.ts';
-import { ownTaskSteps } from '../own-tasks.ts';
-import type { ReadmeStep } from '../readme-step.ts';
+import { ownTaskSteps } from '../draft/own-tasks.ts';
+import type { ReadmeStep } from '../documents/readme-step.ts';
 import { closingTexts } from '../closing/readme-texts.ts';
 
 /** The computer on which each installer runs. */

@@ -13,8 +13,8 @@ import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import { ignoredDesignParts } from '../../design/site/ignored-settings.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { describeNode } from '../../design/site/node-description.ts';
-import { ownTasks } from '../own-tasks.ts';
-import { ignoredSettingNotes } from '../ignored-settings.ts';
+import { ownTasks } from '../draft/own-tasks.ts';
+import { ignoredSettingNotes } from '../draft/ignored-settings.ts';
 
 /** A host that an installer sets up. */
 export interface ToolNode {

@@ -8,7 +8,7 @@ import { dnsName } from '../../design/site/api-endpoint.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { sshToHost, stepOnComputer } from '../config-files/placed-steps.ts';
 import type { ExportContext } from '../exporter.ts';
-import type { ReadmeStep } from '../readme-step.ts';
+import type { ReadmeStep } from '../documents/readme-step.ts';
 
 const texts = localizedTexts({
   title: 'Point the masters to their own API server',

@@ -1,7 +1,7 @@
 import { controlPlaneBackendsOf } from '../../design/graph/topology-index.ts';
 import type { Message } from '../../design/model/message.ts';
 import type { ExportContext } from '../exporter.ts';
-import { omittedHostMessage } from '../notes.ts';
+import { omittedHostMessage } from '../draft/notes.ts';
 import { usesIpv6, type SiteHost } from '../../design/site/site.ts';
 
 /** A kube-apiserver behind a load balancer. */

@@ -9,7 +9,7 @@ import { heading, listBlock, tableBlock, type BlockPart } from '../../report/blo
 import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
 import { balancerRequirements, usualTimes } from './requirements.ts';
-import { describePodsToApi } from '../pods-to-api.ts';
+import { describePodsToApi } from '../network/pods-to-api.ts';
 
 const texts = localizedTexts({
   title: 'DNS name “{name}”',

@@ -1,6 +1,6 @@
 import type { Localized } from '../../design/model/message.ts';
 import { mirrorPage } from '../downloads/mirror-page.ts';
-import { testPods } from '../test-pods.ts';
+import { testPods } from '../checks/test-pods.ts';
 
 /** The README's table of contents: each file or folder (ending with `/`), and its description. */
 export const bundleContents: readonly (readonly [path: string, about: Localized])[] = [

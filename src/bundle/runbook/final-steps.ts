@@ -18,7 +18,7 @@ import {
   stepText,
   commandsWithOutput,
 } from '../shell/step.ts';
-import { testPods } from '../test-pods.ts';
+import { testPods } from '../checks/test-pods.ts';
 import { firstMaster, splitIntoBatches, hasInstallScript, type MakeStep } from './step.ts';
 
 const inSystem = `${kubectl} -n kube-system`;

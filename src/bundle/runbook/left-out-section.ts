@@ -8,7 +8,7 @@ import {
 } from '../../report/blocks/block.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import type { BundleFile, Note } from '../exporter.ts';
-import { absentFiles, noteTextKey } from '../notes.ts';
+import { absentFiles, noteTextKey } from '../draft/notes.ts';
 
 const texts = {
   leftOut: { en: 'Missing files' },

@@ -5,7 +5,11 @@ import { dnsName } from '../../design/site/api-endpoint.ts';
 import { urlHost } from '../../design/site/site.ts';
 import { command } from '../../format/shell.ts';
 import type { BundleFile } from '../exporter.ts';
-import { markerMasterAddresses, markerClusterName, servedPorts } from '../host-mark.ts';
+import {
+  markerMasterAddresses,
+  markerClusterName,
+  servedPorts,
+} from '../install-script/host-mark.ts';
 import { nodeProxyHosts } from '../load-balancer/node-proxy.ts';
 import { vipsWithHolders } from '../procedures/balancers.ts';
 import { rewriteControlPlane } from '../procedures/upgrade.ts';

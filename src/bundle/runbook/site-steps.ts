@@ -10,7 +10,7 @@ import { installPackagesItems } from './install-packages-items.ts';
 import { destroysCreatedKeys, firstMaster, splitIntoBatches, type MakeStep } from './step.ts';
 import { copyImagesItems } from './copy-images-items.ts';
 import { fileAt } from '../files.ts';
-import { hostChecksPath } from '../host-checks.ts';
+import { hostChecksPath } from '../checks/host-checks.ts';
 import { zoneLabelChecks } from './closing-step.ts';
 import { describeLogin } from './on-script.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { firewallUnit } from '../../bundle/firewall.ts';
+import { firewallUnit } from '../../bundle/network/firewall.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { hostsForPlan, type HostOrigin } from '../../testing/hosts/plan-hosts.ts';
 import { withAddressesByName } from '../../testing/plans/planned.ts';

@@ -1,5 +1,5 @@
 /** A running host that gets its first firewall rules starts them only if its peers run theirs. */
-import { firewallUnit } from '../../bundle/firewall.ts';
+import { firewallUnit } from '../../bundle/network/firewall.ts';
 import { onAll, onHost } from '../../bundle/shell/remote.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { isPlainKubeadm } from '../../design/model/control-plane/installer.ts';

@@ -1,4 +1,4 @@
-import { markFile } from '../../bundle/host-mark.ts';
+import { markFile } from '../../bundle/install-script/host-mark.ts';
 import { onHost, uploadToHost } from '../../bundle/shell/remote.ts';
 import { stepCommands } from '../../bundle/shell/step.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';

@@ -1,12 +1,12 @@
-import { completeDesign } from '../../bundle/complete-design.ts';
+import { completeDesign } from '../../bundle/draft/complete-design.ts';
 import type { BundleFile } from '../../bundle/exporter.ts';
-import { markerMasterAddresses, markerClusterName } from '../../bundle/host-mark.ts';
+import { markerMasterAddresses, markerClusterName } from '../../bundle/install-script/host-mark.ts';
 import { splitIntoBatches } from '../../bundle/runbook/step.ts';
 import { settingsChecksumFile } from '../../bundle/runner/settings-checksum-file.ts';
 import { stepScriptFiles } from '../../bundle/runner/step-script.ts';
 import { waitForNodesReady } from '../../bundle/shell/nodes.ts';
 import { failureHint, stepCommands } from '../../bundle/shell/step.ts';
-import { withoutPasswords } from '../../bundle/topology-json.ts';
+import { withoutPasswords } from '../../bundle/documents/topology-json.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Language, Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';

@@ -5,7 +5,7 @@
 
 import { keepalivedConfPath } from '../../bundle/load-balancer/keepalived.ts';
 import { dropInPath } from '../../bundle/load-balancer/service-overrides.ts';
-import { proxyDropIn } from '../../bundle/proxy.ts';
+import { proxyDropIn } from '../../bundle/network/proxy.ts';
 import { vrrpPasswordFile, installOnHostCommands, onAll } from '../../bundle/shell/remote.ts';
 import { byHand, stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { sameValue } from '../../design/model/utils/same-value.ts';

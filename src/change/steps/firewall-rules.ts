@@ -1,4 +1,4 @@
-import { firewallUnit as unit, firewallUnitPath } from '../../bundle/firewall.ts';
+import { firewallUnit as unit, firewallUnitPath } from '../../bundle/network/firewall.ts';
 import { stepCommands, stepText, byHand } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { SiteHost } from '../../design/site/site.ts';

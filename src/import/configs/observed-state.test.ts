@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { buildBundle } from '../../bundle/bundle.ts';
-import { completeDesign } from '../../bundle/complete-design.ts';
+import { completeDesign } from '../../bundle/draft/complete-design.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';

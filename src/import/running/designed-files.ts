@@ -1,6 +1,6 @@
 import { parseAllDocuments, stringify } from 'yaml';
 import { buildBundle } from '../../bundle/bundle.ts';
-import { completeDesign } from '../../bundle/complete-design.ts';
+import { completeDesign } from '../../bundle/draft/complete-design.ts';
 import { nodeVersionTag } from '../../bundle/kubernetes/versions.ts';
 import { vrrpSettings } from '../../design/model/load-balancing/vrrp-settings.ts';
 import type { Topology } from '../../design/model/topology.ts';

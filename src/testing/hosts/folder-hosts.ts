@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { parseAllDocuments, stringify } from 'yaml';
 import { buildBundle } from '../../bundle/bundle.ts';
-import { completeDesign } from '../../bundle/complete-design.ts';
+import { completeDesign } from '../../bundle/draft/complete-design.ts';
 import { standaloneCollectScript } from '../../bundle/operator-tools/collect-script.ts';
 import { nodeVersionTag } from '../../bundle/kubernetes/versions.ts';
 import type { Topology } from '../../design/model/topology.ts';

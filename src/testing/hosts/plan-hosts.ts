@@ -4,7 +4,7 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
-import { markFile } from '../../bundle/host-mark.ts';
+import { markFile } from '../../bundle/install-script/host-mark.ts';
 import type { PlanItem } from '../../change/change-plan.ts';
 import { balancerConfigPaths } from '../../change/host-changes/host-parts.ts';
 import { filesOfHost } from '../../change/compare/host-files.ts';

@@ -1,5 +1,5 @@
 import { buildBundle } from '../../bundle/bundle.ts';
-import { completeDesign } from '../../bundle/complete-design.ts';
+import { completeDesign } from '../../bundle/draft/complete-design.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { GivenConfig } from '../../import/configs/facts.ts';
 import { isConfig, importConfigs } from '../../import/configs/read-configs.ts';

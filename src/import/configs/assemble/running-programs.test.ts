@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { completeDesign } from '../../../bundle/complete-design.ts';
+import { completeDesign } from '../../../bundle/draft/complete-design.ts';
 import { buildDesignBundle } from '../../../bundle/design-bundle.ts';
 import { guessedValueObstacles } from '../../../change/obstacles/assumed-values.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';

@@ -13,7 +13,7 @@ import { judge } from '../../../verdict/judge/judge.ts';
 import { ownSetupEdit } from '../../platform/react/own-setup.ts';
 import { LineUser } from './line-user.ts';
 import { fullVerdictText } from '../../../verdict/statement/statement.ts';
-import { readinessOf } from '../../../bundle/readiness.ts';
+import { readinessOf } from '../../../bundle/draft/readiness.ts';
 import { buildDesignBundle } from '../../../bundle/design-bundle.ts';
 
 const say = (text: Message): string => renderMessage(text, 'en');

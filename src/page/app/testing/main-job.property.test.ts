@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildDesignBundle } from '../../../bundle/design-bundle.ts';
-import { readinessOf } from '../../../bundle/readiness.ts';
+import { readinessOf } from '../../../bundle/draft/readiness.ts';
 import { tryPlan } from '../../../design/commands/definition.ts';
 import { realNetworksOf } from '../../../design/commands/series/typed-network.ts';
 import { switchEndpoint } from '../../../design/commands/layers/switch-endpoint.ts';

@@ -1,7 +1,7 @@
 import { FileText, Terminal } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import type { DesignBundle } from '../../../bundle/design-bundle.ts';
-import { fileKind } from '../../../bundle/file-kinds.ts';
+import { fileKind } from '../../../bundle/zip/file-kinds.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { SearchField } from '../../ui/search-field.tsx';
 import { Tree, type TreeItem } from '../../ui/tree.tsx';

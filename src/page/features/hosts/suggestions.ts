@@ -1,4 +1,4 @@
-import { valuesToFill } from '../../../bundle/config-files/values-to-fill.ts';
+import { valuesToFill } from '../../../bundle/draft/values-to-fill.ts';
 import type { Command } from '../../../design/commands/command.ts';
 import {
   planConfirmValue,

@@ -1,0 +1,209 @@
+import { DesignDraft } from '../../design/commands/draft.ts';
+import {
+  planConfirmValue,
+  defaultForOpenValue,
+} from '../../design/commands/document/confirm-value.ts';
+import { takenAddresses } from '../../design/commands/parts/free-addresses.ts';
+import {
+  configuredEndpointAddress,
+  apiAddressOf,
+  endpointTargetOf,
+} from '../../design/graph/endpoint-target.ts';
+import { nameOf } from '../../design/graph/name-of.ts';
+import { lacksMastersOrEtcd } from '../../design/graph/sketch.ts';
+import { indexWithoutAssumptions } from '../../design/graph/stated.ts';
+import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { virtualIps } from '../../design/graph/virtual-ips.ts';
+import {
+  exampleDomain,
+  withExampleValues,
+  withoutEmptyExampleSubnets,
+} from '../../design/model/provenance/example-values.ts';
+import { ipFamily, nthAddress, parseCidr } from '../../design/model/network/ip.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import {
+  isUnknown,
+  listedUnknownFacts,
+  type FactId,
+} from '../../design/model/provenance/unknown-facts.ts';
+import {
+  unfilledValueLabel,
+  unfilledValuesOf,
+  type OpenValue,
+} from '../../design/site/open-values.ts';
+import { buildSite } from '../../design/site/site.ts';
+import { addAsExisting } from '../../verdict/unknown/as-found.ts';
+import { addRedundantBalancer } from '../../verdict/unknown/best-case.ts';
+import { addMissingHaproxy } from '../load-balancer/with-proxies.ts';
+
+const texts = localizedTexts({
+  value: { en: '{name}: {value}', as: 'chosen' },
+  vip: 'The load balancers share a VIP.',
+  'load-balancers': 'There are no further load balancers.',
+  masters: 'There are no further masters.',
+  'etcd-placement': 'etcd runs on the masters.',
+  'other-files': 'Settings that no imported file shows have Quorate’s defaults.',
+  invented: 'No file shows “{name}”. It is set up as the design has it.',
+  port: 'No file shows the port of “{name}”. The design has a common one.',
+  settings: 'The unknown settings of “{name}” have Quorate’s defaults.',
+  'balancer-zones': '“{name}” runs in every zone.',
+});
+
+/** A design with a value for everything that the config files need. */
+export interface CompleteDesign {
+  readonly index: TopologyIndex;
+  /**
+   * The example values and defaults that Quorate chose. If there are any, the bundle is a draft.
+   */
+  readonly chosen: readonly Message[];
+}
+
+/**
+ * Unknown facts that an export resolves by taking the design as it is: for `masters`, that there
+ * are no further masters.
+ */
+const asDrawn = [
+  'load-balancers',
+  'masters',
+  'etcd-placement',
+  'other-files',
+  'invented',
+  'port',
+  'settings',
+  'balancer-zones',
+] as const satisfies FactId[];
+
+/**
+ * Fills in the missing values and unknown facts before an export, without adding hosts. Exporters,
+ * rules and verdict all use the result, so the exported design is the one that was checked.
+ */
+export function completeDesign(topology: Topology): CompleteDesign {
+  const start = indexTopology(topology);
+  const draft = new DesignDraft(start);
+  const sharesVip = isUnknown(topology, 'load-balancers') && start.loadBalancers.length > 1;
+  const isEndpointOpen = isUnknown(topology, 'endpoint');
+  if (sharesVip) addAsExisting(start, addRedundantBalancer)(draft);
+  const drawn = draft.index;
+  const proxies = addMissingHaproxy(draft);
+  const open = unfilledValuesOf(drawn);
+  for (const value of open) {
+    const command =
+      value.example === undefined ? planConfirmValue(drawn.topology, value) : undefined;
+    if (command !== undefined) draft.run(command);
+  }
+  const filled = withoutEmptyExampleSubnets(fillMissingAddresses(draft.index, open));
+  const unknown = filled.checks.unknown?.filter(
+    ({ fact }) => ![...asDrawn, 'address', 'endpoint'].includes(fact),
+  );
+  const index =
+    unknown?.length === topology.checks.unknown?.length && filled === topology
+      ? start
+      : indexTopology({ ...filled, checks: { ...filled.checks, unknown } });
+  const valueOf = (value: OpenValue): string =>
+    value.example ?? defaultForOpenValue(filled, value) ?? chosenAddress(index, value);
+  const isListed = open.some(({ what }) => what === 'endpoint' || what === 'api-name');
+  const endpoint: OpenValue[] =
+    isEndpointOpen && !isListed ? [{ what: 'endpoint', example: undefined }] : [];
+  return {
+    index,
+    chosen: [
+      ...(sharesVip ? [message(texts.vip)] : []),
+      ...proxies,
+      ...describeAssumptions(drawn),
+      ...[...open, ...endpoint].map((value) =>
+        message(texts.value, { name: unfilledValueLabel(index, value), value: valueOf(value) }),
+      ),
+    ],
+  };
+}
+
+function describeAssumptions(index: TopologyIndex): Message[] {
+  // A design without masters or etcd installs no cluster, so there are no assumptions to report.
+  if (lacksMastersOrEtcd(index)) return [];
+  return listedUnknownFacts(index.topology).flatMap(({ fact, element = '' }) => {
+    const answer = asDrawn.find((each) => each === fact);
+    return answer === undefined ? [] : [message(texts[answer], { name: nameOf(index, element) })];
+  });
+}
+
+function chosenAddress(index: TopologyIndex, { what, element = '' }: OpenValue): string {
+  if (what !== 'address') return buildSite(index).endpoint.host ?? '';
+  const endpoint = index.endpoints.get(element);
+  return (
+    (endpoint && configuredEndpointAddress(endpoint)) ??
+    index.hosts.get(element)?.addresses[0] ??
+    ''
+  );
+}
+
+/** Networks for examples and for tests (RFC 5737, 2544, 3849), so no real host has such an address. */
+const exampleNetworks = {
+  small: '192.0.2.0/24',
+  large: '198.18.0.0/15',
+  IPv6: '2001:db8::/64',
+} as const;
+const firstExample = 10;
+const mostInSmall = 200;
+
+/** Gives examples to the elements without an address, and to the API if it needs a name. */
+function fillMissingAddresses(index: TopologyIndex, open: readonly OpenValue[]): Topology {
+  const { topology } = index;
+  const gaps = open.filter(({ what, example }) => what === 'address' && example === undefined);
+  const needsName = open.some(({ what, example }) => what === 'api-name' && example === undefined);
+  if (gaps.length === 0 && !needsName) return topology;
+  // Examples use the IP family of the first existing address, because IPv4 hosts could not hold an
+  // IPv6 VIP.
+  const [real] = [
+    ...topology.hosts.map(({ addresses }) => addresses[0]),
+    ...virtualIps(index).map(({ address }) => address),
+    apiAddressOf(index),
+  ].flatMap((each) => ipFamily(each ?? '') ?? []);
+  const family = real ?? parseCidr(topology.cluster.serviceSubnets[0] ?? '')?.family;
+  const taken = takenAddresses(topology);
+  const network =
+    family === 'IPv6'
+      ? exampleNetworks.IPv6
+      : exampleNetworks[gaps.length + taken.size > mostInSmall ? 'large' : 'small'];
+  let n = firstExample;
+  const nextFreeAddress = (): string => {
+    let address;
+    do address = nthAddress(network, n++) ?? '';
+    while (taken.has(address));
+    return address;
+  };
+  const [owner, api] = ownerOfApiAddress(index) ?? [];
+  const given = new Map(
+    gaps.map(({ element }) => [
+      element,
+      element === owner && api !== undefined ? api : nextFreeAddress(),
+    ]),
+  );
+  const examples = [...given.values()].filter((each) => each !== api);
+  const filled: Topology = {
+    ...topology,
+    cluster: needsName
+      ? { ...topology.cluster, endpoint: `k8s-api.${exampleDomain}` }
+      : topology.cluster,
+    hosts: topology.hosts.map((host) => {
+      const address = given.get(host.id);
+      return address === undefined ? host : { ...host, addresses: [address] };
+    }),
+    endpoints: topology.endpoints.map((each) =>
+      given.has(each.id) ? { ...each, address: given.get(each.id) ?? '' } : each,
+    ),
+  };
+  return withExampleValues(filled, [...(topology.checks.examples ?? []), ...examples]);
+}
+
+/**
+ * Returns the API address from the cluster settings, and the id of the endpoint or host that the
+ * verdict assumes to have this address.
+ */
+function ownerOfApiAddress(
+  index: TopologyIndex,
+): readonly [id: string, address: string] | undefined {
+  const [address, target] = [apiAddressOf(indexWithoutAssumptions(index)), endpointTargetOf(index)];
+  if (address === undefined || target === undefined) return undefined;
+  return [index.components.get(target.id)?.host ?? target.id, address];
+}

@@ -1,0 +1,43 @@
+import type { DesignBundle } from '../design-bundle.ts';
+import { hostFiles } from '../inventories/host-files.ts';
+import type { AbsentFile } from './notes.ts';
+
+/**
+ * Whether a bundle can be installed. All but `ready` are drafts.
+ * - `unfinished`: the design lacks masters or etcd.
+ * - `errors`: the design has errors.
+ * - `unbuildable`: the files do not build a part of the design, and the user has not taken it on.
+ * - `incomplete`: files that the installer needs could not be written.
+ * - `examples`: Quorate chose values that the user left open.
+ */
+export type Readiness =
+  | 'unfinished'
+  | 'errors'
+  | 'unbuildable'
+  | 'incomplete'
+  | 'examples'
+  | 'ready';
+
+/** A bundle without the contents of its files. */
+export interface BundleOutline extends Omit<DesignBundle, 'files'> {
+  readonly files: readonly { readonly path: string }[];
+}
+
+export function readinessOf(bundle: BundleOutline): Readiness {
+  if (bundle.isSketch) return 'unfinished';
+  if (bundle.errors.length > 0) return 'errors';
+  if (bundle.obstacles.length > 0) return 'unbuildable';
+  if (missingFiles(bundle).length > 0) return 'incomplete';
+  return bundle.chosen.length > 0 ? 'examples' : 'ready';
+}
+
+/**
+ * Returns the files that could not be written, without those for other installers. For example, an
+ * IPv6 design has no kubeasz file, but kubeadm does not need it.
+ */
+export function missingFiles({ absent, installer }: BundleOutline): AbsentFile[] {
+  const others = Object.keys(hostFiles).flatMap((tool) =>
+    tool === installer ? [] : `tools/${tool}/`,
+  );
+  return absent.filter(({ path }) => !others.some((folder) => path.startsWith(folder)));
+}
