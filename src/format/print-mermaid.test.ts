@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import mermaid from 'mermaid';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { dropNonFlowchartDefaults } from '../import/mermaid/flowchart-settings.ts';
+import { dropNonFlowchartDefaults } from '../import/mermaid/parse/flowchart-settings.ts';
 import {
   mermaidIds,
   printMermaidFlowchart,

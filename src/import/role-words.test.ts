@@ -3,7 +3,7 @@ import { knownRolesIn } from '../design/commands/table/words.ts';
 import { addressesIn } from './configs/account/mentions.ts';
 import { roleOfName } from './configs/text/role-of-name.ts';
 import { roleOfGroup } from './configs/tools/ansible.ts';
-import { roleOfLabel } from './mermaid/roles.ts';
+import { roleOfLabel } from './mermaid/shapes/roles.ts';
 
 it.each([
   ['control-plane', 'master kmasters control-plane cp ctrl'],

@@ -1,5 +1,5 @@
 import type { DOMWindow } from 'jsdom';
-import { dropNonFlowchartDefaults } from '../../import/mermaid/flowchart-settings.ts';
+import { dropNonFlowchartDefaults } from '../../import/mermaid/parse/flowchart-settings.ts';
 import { flowchartLimits } from '../../import/flowchart.ts';
 
 type Mermaid = typeof import('mermaid').default;

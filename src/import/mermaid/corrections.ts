@@ -4,7 +4,7 @@ import {
   type ComponentKind,
   type FailureDomainKind,
 } from '../../design/model/topology.ts';
-import type { PartKind } from './roles.ts';
+import type { PartKind } from './shapes/roles.ts';
 
 /** The user's correction for one shape or subgraph. */
 export interface Correction {

@@ -1,7 +1,7 @@
 import type { FlowchartParser } from '../flowchart.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { mermaidBlocks, type CodeBlock } from '../markdown-blocks.ts';
-import { sanitizeMermaidSource } from './mermaid-source.ts';
+import { sanitizeMermaidSource } from './parse/mermaid-source.ts';
 import type { Correction } from './corrections.ts';
 import { readFlowchart } from './read-flowchart.ts';
 

@@ -1,11 +1,11 @@
 import { localizedTexts, message } from '../../design/model/message.ts';
 import type { ImportedShape } from '../importer.ts';
-import { originalShapeIdOf, interpretationOf, type ReadDiagram } from './drawing.ts';
-import type { Recognised } from './recognised.ts';
-import { enclosingSubgraphs } from './outline.ts';
-import type { DiagramPart } from './parts.ts';
-import type { DrawnHost } from './places.ts';
-import { oneLine } from './label-readings.ts';
+import { originalShapeIdOf, interpretationOf, type ReadDiagram } from './simplify/drawing.ts';
+import type { Recognised } from './assemble/recognised.ts';
+import { enclosingSubgraphs } from './simplify/outline.ts';
+import type { DiagramPart } from './assemble/parts.ts';
+import type { DrawnHost } from './assemble/places.ts';
+import { oneLine } from './shapes/label-readings.ts';
 
 const texts = localizedTexts({
   inside: 'It is inside the host “{box}”.',

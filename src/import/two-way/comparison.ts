@@ -1,7 +1,7 @@
 import { groupBy } from '../../design/model/utils/group-by.ts';
 import type { Flowchart, FlowchartEdge, FlowchartVertex, StatedFacts } from '../flowchart.ts';
-import { indexSubgraphNesting } from '../mermaid/outline.ts';
-import { parseWorkerCount } from '../mermaid/view-habits.ts';
+import { indexSubgraphNesting } from '../mermaid/simplify/outline.ts';
+import { parseWorkerCount } from '../mermaid/own-views/view-habits.ts';
 
 /** A vertex or subgraph of a text. */
 export interface TextShape {

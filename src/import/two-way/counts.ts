@@ -1,9 +1,9 @@
 import type { DropTarget } from '../../design/commands/command.ts';
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { localizedTexts } from '../../design/model/message.ts';
-import { oneLine } from '../mermaid/label-readings.ts';
-import { firstLine } from '../mermaid/roles.ts';
-import { parseWorkerCount } from '../mermaid/view-habits.ts';
+import { oneLine } from '../mermaid/shapes/label-readings.ts';
+import { firstLine } from '../mermaid/shapes/roles.ts';
+import { parseWorkerCount } from '../mermaid/own-views/view-habits.ts';
 import type { TextShape } from './comparison.ts';
 import { findNamedHostOrDomain } from './place-edits.ts';
 import type { TextEdits } from './text-edits.ts';

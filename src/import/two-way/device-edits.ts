@@ -1,7 +1,7 @@
 import { deviceIdOf } from '../../design/model/load-balancing/devices.ts';
 import { localizedTexts } from '../../design/model/message.ts';
-import type { DrawnDevice } from '../mermaid/flowchart-devices.ts';
-import type { NamedPlaces } from '../mermaid/flowchart-places.ts';
+import type { DrawnDevice } from '../mermaid/simplify/flowchart-devices.ts';
+import type { NamedPlaces } from '../mermaid/simplify/flowchart-places.ts';
 import { findNamedHostOrDomain } from './place-edits.ts';
 import type { KnownShapes } from './text-edits.ts';
 

@@ -4,7 +4,7 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { FlowchartEdge } from '../flowchart.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Link } from '../../design/model/topology.ts';
-import { oneLine } from '../mermaid/label-readings.ts';
+import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import type { Chart } from './comparison.ts';
 import type { TextEdits, KnownShapes } from './text-edits.ts';
 

@@ -8,8 +8,8 @@ import {
   loadBalancerSoftware,
   type TopologyElement,
 } from '../../design/model/topology.ts';
-import { oneLine } from '../mermaid/label-readings.ts';
-import { firstLine } from '../mermaid/roles.ts';
+import { oneLine } from '../mermaid/shapes/label-readings.ts';
+import { firstLine } from '../mermaid/shapes/roles.ts';
 import { withoutMisleadingNames } from '../../design/graph/host-names.ts';
 import type { TextShape } from './comparison.ts';
 import type { TextEdits } from './text-edits.ts';

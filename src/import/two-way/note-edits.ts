@@ -2,8 +2,8 @@ import { sameValue } from '../../design/model/utils/same-value.ts';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { notesInDesign } from '../../design/model/notes.ts';
-import { pickNoteOwner, type DrawnNote } from '../mermaid/flowchart-notes.ts';
-import { oneLine } from '../mermaid/label-readings.ts';
+import { pickNoteOwner, type DrawnNote } from '../mermaid/simplify/flowchart-notes.ts';
+import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import { findNamedHostOrDomain } from './place-edits.ts';
 import type { KnownShapes } from './text-edits.ts';
 

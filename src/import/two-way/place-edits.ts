@@ -5,7 +5,7 @@ import { localizedTexts } from '../../design/model/message.ts';
 import type { FailureDomain, Host } from '../../design/model/topology.ts';
 import { isSameName } from '../../picture/drawn/names.ts';
 import type { NamedPlace } from '../flowchart.ts';
-import type { NamedPlaces } from '../mermaid/flowchart-places.ts';
+import type { NamedPlaces } from '../mermaid/simplify/flowchart-places.ts';
 import type { KnownShapes } from './text-edits.ts';
 
 const texts = localizedTexts({

@@ -1,7 +1,7 @@
 import type { Command } from '../../design/commands/command.ts';
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { localizedTexts } from '../../design/model/message.ts';
-import { oneLine } from '../mermaid/label-readings.ts';
+import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import type { ShapeDifferences, Chart, TextShape } from './comparison.ts';
 import { elementExists } from './labels.ts';
 import type { TextEdits } from './text-edits.ts';

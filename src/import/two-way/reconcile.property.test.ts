@@ -15,7 +15,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Flowchart } from '../flowchart.ts';
 import { verbatim } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { flattenLayers } from '../mermaid/layers/flatten-layers.ts';
+import { flattenLayers } from '../mermaid/own-views/layers/flatten-layers.ts';
 import { indexFlowchart, type TextShape } from './comparison.ts';
 import { reconcileTextEdits, type KnownText } from './reconcile.ts';
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { mermaidGraph } from '../../testing/imports/mermaid-graph.ts';
 import { sampleDocumentDiagrams, readSampleDocument } from '../../testing/imports/seed-page.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { createFlowchartParser } from '../../import/mermaid/flowchart-parser.ts';
+import { createFlowchartParser } from '../../import/mermaid/parse/flowchart-parser.ts';
 import { importMermaidFile } from '../../import/mermaid/mermaid-file.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
 import { drawView } from './registry.ts';

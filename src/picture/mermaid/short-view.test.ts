@@ -6,7 +6,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { notesInDesign } from '../../design/model/notes.ts';
 import { notesWithoutSecrets } from '../../design/model/secrets/notes-without-secrets.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { extractNoteShapes } from '../../import/mermaid/flowchart-notes.ts';
+import { extractNoteShapes } from '../../import/mermaid/simplify/flowchart-notes.ts';
 import { readFlowchart } from '../../import/mermaid/read-flowchart.ts';
 import { awkwardText } from '../../testing/generators/awkward-text.ts';
 import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';

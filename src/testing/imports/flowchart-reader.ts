@@ -1,6 +1,6 @@
 import mermaid from 'mermaid';
-import { createFlowchartParser } from '../../import/mermaid/flowchart-parser.ts';
-import { dropNonFlowchartDefaults } from '../../import/mermaid/flowchart-settings.ts';
+import { createFlowchartParser } from '../../import/mermaid/parse/flowchart-parser.ts';
+import { dropNonFlowchartDefaults } from '../../import/mermaid/parse/flowchart-settings.ts';
 import { flowchartLimits, type Flowchart, type FlowchartParser } from '../../import/flowchart.ts';
 
 dropNonFlowchartDefaults(mermaid.mermaidAPI.defaultConfig);

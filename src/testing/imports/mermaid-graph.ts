@@ -1,5 +1,5 @@
 import mermaid from 'mermaid';
-import { dropNonFlowchartDefaults } from '../../import/mermaid/flowchart-settings.ts';
+import { dropNonFlowchartDefaults } from '../../import/mermaid/parse/flowchart-settings.ts';
 
 dropNonFlowchartDefaults(mermaid.mermaidAPI.defaultConfig);
 

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Command } from '../../../design/commands/command.ts';
-import { sanitizeMermaidSource } from '../../../import/mermaid/mermaid-source.ts';
+import { sanitizeMermaidSource } from '../../../import/mermaid/parse/mermaid-source.ts';
 import { describeTextEdits } from '../../../import/two-way/describe-edits.ts';
 import { withoutVerdict } from '../../../picture/mermaid/title.ts';
 import type { Diagram, ViewId, ViewOptions } from '../../../picture/mermaid/view.ts';

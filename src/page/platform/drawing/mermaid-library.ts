@@ -1,4 +1,4 @@
-import { dropNonFlowchartDefaults } from '../../../import/mermaid/flowchart-settings.ts';
+import { dropNonFlowchartDefaults } from '../../../import/mermaid/parse/flowchart-settings.ts';
 import { flowchartLimits } from '../../../import/flowchart.ts';
 
 export type Mermaid = typeof import('mermaid').default;

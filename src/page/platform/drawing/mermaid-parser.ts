@@ -1,4 +1,4 @@
-import { createFlowchartParser } from '../../../import/mermaid/flowchart-parser.ts';
+import { createFlowchartParser } from '../../../import/mermaid/parse/flowchart-parser.ts';
 import type { FlowchartParser } from '../../../import/flowchart.ts';
 import { withMermaid } from './mermaid-library.ts';
 

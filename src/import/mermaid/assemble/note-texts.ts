@@ -1,0 +1,53 @@
+import { localizedTexts } from '../../../design/model/message.ts';
+
+/** The import notes for a diagram: assumptions, missing values and unrecognised parts. */
+export const noteTexts = localizedTexts({
+  pathNotRead:
+    'Only the hosts and their locations were read, not the request path. Add the API endpoint and the links, and check the load balancers’ software, or import the view “Cluster”.',
+  vipAddress: 'The diagram has no address for VIP {name}. Enter it.',
+  vipAssumed: 'The diagram has no VIP for {members}. {name} is assumed.',
+  kubeVipAssumed: 'VIP {name} points directly to masters, so kube-vip is assumed.',
+  priorities: 'VRRP priorities follow the order in the diagram, with standby last: {priorities}.',
+  eitherSoftware: 'The label of {names} allows HAProxy or NGINX. HAProxy is assumed.',
+  noSoftware: 'The diagram does not name the software of {names}. HAProxy is assumed.',
+  portOnMaster:
+    'Port 8443 is assumed for {names}, because the API server on the same host uses port 6443.',
+  chooser: 'The diagram does not show how clients choose between {names}. No endpoint is assumed.',
+  noForwarding: 'The diagram has no line from {names} to a master.',
+  storesAssumed:
+    'The diagram has no line from {names} to etcd. {cluster} is assumed, because it is the only cluster.',
+  noEtcd: 'The diagram has no etcd for {names}. None is assumed.',
+  renamed:
+    'These host names were changed to follow RFC 1123 (lower-case letters, digits, hyphens): {names}.',
+  numbered: 'Components with the same label were named after their location or numbered: {names}.',
+  addresses: 'The diagram has no addresses for these hosts: {names}.',
+  domains: 'The diagram has no regions, zones or racks. None are assumed.',
+  defaults:
+    'Settings that a diagram does not show have their defaults: Kubernetes {version}, pods {pods}, services {services}, API server port 6443.',
+  noApiName: 'The diagram has no DNS name for the API.',
+  plural: 'The label of {names} is plural but has no number. One of each was added.',
+  leftOut: 'Not part of a control plane, and saved as notes with their lines: {names}.',
+  notExpanded:
+    'The numbers in these labels would make the design too large. One of each was added: {names}.',
+  unreadLines: 'These lines have no meaning in a topology and were skipped: {lines}.',
+  lineLabels: 'These line labels were not used: {labels}.',
+});
+
+const mostListed = 12;
+
+/** Shortens a list for use in a sentence. */
+export function shortList(items: readonly string[]): readonly string[] {
+  const distinct = [...new Set(items)];
+  const shown = distinct.slice(0, mostListed).map((item) => item.slice(0, 80));
+  const rest = distinct.length - shown.length;
+  return rest > 0 ? [...shown, `… (+${rest})`] : shown;
+}
+
+/** The notes that call absent what the request path of the view `zones` shows. `pathNotRead` replaces them. */
+export const notesAboutPath = new Set([
+  noteTexts.noSoftware,
+  noteTexts.chooser,
+  noteTexts.noForwarding,
+  noteTexts.storesAssumed,
+  noteTexts.noApiName,
+]);
