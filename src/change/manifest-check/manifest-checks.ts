@@ -14,7 +14,7 @@ import type { KubeadmUpload, PlanDraft } from '../plan-draft.ts';
 import { filesOfHost } from '../compare/host-files.ts';
 import { clusterConfigurationTextIn } from '../compare/program-settings.ts';
 import { livingMasters } from '../cluster-state/living-hosts.ts';
-import { keepsSettingsTest } from '../steps/kubeadm-upload.ts';
+import { keepsSettingsTest } from '../steps/nodes/kubeadm-upload.ts';
 import { withRunningVersions } from '../designs/running-versions.ts';
 import { joinWithSpaces } from '../../report/blocks/inline.ts';
 

@@ -10,10 +10,10 @@ import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../plan-draft.ts';
 import { livingMaster } from '../cluster-state/living-hosts.ts';
 import { workingEtcdMember } from '../cluster-state/etcd-members.ts';
-import { apiHostAndPort } from '../steps/api-responds.ts';
-import { etcdCertificateItems } from '../steps/certificates.ts';
+import { apiHostAndPort } from '../steps/endpoint/api-responds.ts';
+import { etcdCertificateItems } from '../steps/etcd/certificates.ts';
 import { installScriptCall } from '../host-changes/install-items.ts';
-import { kubeadmSettings } from '../steps/kubeadm-upload.ts';
+import { kubeadmSettings } from '../steps/nodes/kubeadm-upload.ts';
 
 /**
  * Extends the first step with commands that show where the real hosts differ from the design, which

@@ -8,13 +8,13 @@ import type { Endpoint, Topology } from '../../design/model/topology.ts';
 import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';
 import { apiServerSans } from '../../design/site/cert-sans.ts';
 import { buildSite } from '../../design/site/site.ts';
-import { handOverVip } from '../steps/hand-over-vip.ts';
-import { installFiles } from '../steps/install-files.ts';
-import { moveClients } from '../steps/move-clients.ts';
-import { oldApiNameHostsEntry } from '../steps/old-name.ts';
-import { planApiCertRenewal } from '../steps/plan-api-cert-renewal.ts';
+import { handOverVip } from '../steps/endpoint/hand-over-vip.ts';
+import { installFiles } from '../steps/files/install-files.ts';
+import { moveClients } from '../steps/endpoint/move-clients.ts';
+import { oldApiNameHostsEntry } from '../steps/endpoint/old-name.ts';
+import { planApiCertRenewal } from '../steps/endpoint/plan-api-cert-renewal.ts';
 import type { PlanDraft } from '../plan-draft.ts';
-import { startNodeProxies, stopNodeProxies } from '../steps/node-proxies.ts';
+import { startNodeProxies, stopNodeProxies } from '../steps/endpoint/node-proxies.ts';
 import {
   withoutElements,
   withAddedElements,

@@ -1,0 +1,53 @@
+import {
+  removeRunningMember,
+  stopMember,
+  withEtcdctl,
+  memberAbsentCheck,
+} from '../../../bundle/shell/etcd-members.ts';
+import { stepText, stepCommands } from '../../../bundle/shell/step.ts';
+import { message } from '../../../design/model/message.ts';
+import type { EtcdMember } from '../../../design/model/topology.ts';
+import type { PlanDraft } from '../../plan-draft.ts';
+import { withoutElements } from '../../designs/intermediate-design.ts';
+import {
+  runningMember,
+  workingEtcdMember,
+  etcdHealthWaitLine,
+} from '../../cluster-state/etcd-members.ts';
+import { removeRoleFirewall } from '../files/firewall-rules.ts';
+
+/** Removes a healthy etcd member, on its own host or on a master that already uses another etcd. */
+export function removeEtcdMember(draft: PlanDraft, member: EtcdMember): void {
+  const after = withoutElements(draft.now, draft.goal, [member.id]);
+  const leaving = runningMember(draft, member);
+  const through = workingEtcdMember(draft, [member.id]);
+  if (leaving && through === undefined && draft.index.clusterOfMember.has(member.id)) return;
+  if (leaving === undefined || through === undefined) {
+    draft.adoptUnplannedChanges(after);
+    return;
+  }
+  const pod = leaving.runs === 'pod';
+  draft.add({
+    kind: 'remove-etcd-member',
+    title: message({ en: 'Remove etcd member {name}' }, { name: leaving.name }),
+    hosts: [member.host],
+    after,
+    noReturn: pod && !draft.steps.some(({ kind }) => kind === 'remove-etcd-member'),
+    run: [
+      ...removeRunningMember(leaving, through),
+      stepCommands(
+        stopMember(leaving),
+        ...(pod ? [] : removeRoleFirewall(draft, leaving.at, 'etcd')),
+      ),
+    ],
+    check: [
+      stepText({ en: 'etcd no longer lists the member, and is healthy.' }),
+      withEtcdctl(through, memberAbsentCheck(leaving), etcdHealthWaitLine(draft, after)),
+    ],
+    undo: [
+      stepText({
+        en: 'It can return only as a new member with empty data, because etcd rejects the old data of a removed member.',
+      }),
+    ],
+  });
+}

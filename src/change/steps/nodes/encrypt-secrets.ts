@@ -1,0 +1,171 @@
+import { restartApiServers } from '../../../bundle/procedures/restart.ts';
+import { withEtcdctl, etcdctlOf } from '../../../bundle/shell/etcd-members.ts';
+import { stepCommands, stepText, byHand, stepReminder } from '../../../bundle/shell/step.ts';
+import { message } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { encryptionFileOf, encryptionFile } from '../../../design/site/api-server-settings.ts';
+import {
+  changeEncryptionKeys,
+  noneEncrypted,
+  rewriteSecrets,
+  sameKeysCheck,
+  allEncrypted,
+} from '../../../bundle/shell/encryption.ts';
+import { onHost } from '../../../bundle/shell/remote.ts';
+import type { SiteHost } from '../../../design/site/site.ts';
+import type { PlanItem } from '../../change-plan.ts';
+import type { PlanDraft } from '../../plan-draft.ts';
+import { livingMasters } from '../../cluster-state/living-hosts.ts';
+import { workingEtcdMember } from '../../cluster-state/etcd-members.ts';
+
+/**
+ * The path of the encryption config before and after a change. Each is undefined if Secrets are not
+ * encrypted then.
+ */
+export interface KeyChange {
+  readonly from: string | undefined;
+  readonly to: string | undefined;
+}
+
+export function encryptionFileChange(before: Topology, after: Topology): KeyChange | undefined {
+  const [from, to] = [before, after].map(({ cluster }) => encryptionFileOf(cluster));
+  return from === to ? undefined : { from, to };
+}
+
+/** Stores all Secrets in plain text, before the API servers lose the keys. */
+export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
+  const masters = livingMasters(draft);
+  const [first] = masters;
+  if (first === undefined || from === undefined) return;
+  const port = draft.now.cluster.apiServerPort;
+  const isOwn = from === encryptionFile;
+  draft.add({
+    kind: 'decrypt-secrets',
+    title: message({ en: 'Store Secrets without encryption' }),
+    hosts: masters.map(({ host }) => host.id),
+    away: oneMasterDownScenarios(masters),
+    run: [
+      stepText({
+        en: 'The next steps take the keys away. Secrets that are still encrypted then would be lost. So all of them are written again in plain text first.',
+      }),
+      ...(isOwn
+        ? []
+        : [
+            byHand(
+              {
+                en: 'In `{from}` on every master, make `identity: {}` the first provider, and keep the others below. Then run this:',
+              },
+              { from },
+            ),
+          ]),
+      stepCommands(
+        ...(isOwn ? changeEncryptionKeys(masters, 'decrypt') : []),
+        restartApiServers(masters, port),
+        rewriteSecrets(first),
+      ),
+    ],
+    check: [
+      stepText({ en: 'No Secret is encrypted. Otherwise do not go on, but run the step again.' }),
+      ...secretStorageChecks(draft, noneEncrypted),
+    ],
+    undo: [
+      stepText({
+        en: 'Make the encryption provider the first one again, and write all Secrets again.',
+      }),
+      stepCommands(
+        ...(isOwn ? changeEncryptionKeys(masters, 'encrypt') : []),
+        restartApiServers(masters, port),
+        rewriteSecrets(first),
+      ),
+    ],
+  });
+}
+
+/** Gives every master the key, before an API server needs it. */
+export function planEncryptionKeys(draft: PlanDraft, { to }: KeyChange): void {
+  const masters = livingMasters(draft);
+  if (to !== encryptionFile || masters.length === 0) return;
+  draft.add({
+    kind: 'prepare-keys',
+    title: message({ en: 'Make the key for Secrets' }),
+    hosts: masters.map(({ host }) => host.id),
+    run: [
+      stepText({
+        en: 'All masters get the same key. They only read with it at first, because an API server without the key could not read what others write.',
+      }),
+      stepCommands(...changeEncryptionKeys(masters, 'prepare')),
+    ],
+    check: [
+      stepText({ en: 'The file is the same on every master.' }),
+      stepCommands(sameKeysCheck(masters)),
+    ],
+    undo: [stepText({ en: 'Nothing uses the key yet, so it can stay.' })],
+  });
+}
+
+/** Encrypts the Secrets that exist, once all API servers can read the result. */
+export function encryptSecrets(draft: PlanDraft, { to }: KeyChange): void {
+  const masters = livingMasters(draft);
+  const [first] = masters;
+  if (first === undefined || to === undefined) return;
+  const port = draft.now.cluster.apiServerPort;
+  const isOwn = to === encryptionFile;
+  draft.add({
+    kind: 'encrypt-secrets',
+    title: message({ en: 'Encrypt all Secrets' }),
+    hosts: masters.map(({ host }) => host.id),
+    ...(isOwn && { away: oneMasterDownScenarios(masters) }),
+    run: [
+      stepText({
+        en: 'The API servers encrypt only what they write. So every Secret is written again.',
+      }),
+      stepCommands(
+        ...(isOwn
+          ? [...changeEncryptionKeys(masters, 'encrypt'), restartApiServers(masters, port)]
+          : []),
+        rewriteSecrets(first),
+      ),
+      stepReminder(
+        {
+          en: 'Store a copy of `{to}` in a safe place, apart from the snapshots. Without the key, nobody can read the Secrets of a snapshot.',
+        },
+        { to },
+      ),
+    ],
+    check: [
+      stepText({ en: 'Every Secret is listed as `k8s:enc`.' }),
+      ...secretStorageChecks(draft, allEncrypted),
+    ],
+    undo: [
+      stepText({ en: 'Write all Secrets in plain text again.' }),
+      stepCommands(
+        ...(isOwn
+          ? [...changeEncryptionKeys(masters, 'decrypt'), restartApiServers(masters, port)]
+          : []),
+        rewriteSecrets(first),
+      ),
+    ],
+  });
+}
+
+/**
+ * Returns commands that check in etcd whether Secrets are encrypted. `words` is `allEncrypted` or
+ * `noneEncrypted`.
+ */
+function secretStorageChecks(draft: PlanDraft, words: string): PlanItem[] {
+  const member = workingEtcdMember(draft);
+  if (member === undefined) return [];
+  return [
+    withEtcdctl(
+      member,
+      'etcd_ctl endpoint health',
+      onHost(member.at, `${etcdctlOf(member)} ${words}`),
+    ),
+  ];
+}
+
+function oneMasterDownScenarios(masters: readonly SiteHost[]): string[][] {
+  return masters.flatMap(({ controlPlane }) =>
+    controlPlane === undefined ? [] : [[controlPlane.id]],
+  );
+}

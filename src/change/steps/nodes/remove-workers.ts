@@ -1,0 +1,71 @@
+import { stepCommands, stepText } from '../../../bundle/shell/step.ts';
+import { message } from '../../../design/model/message.ts';
+import type { Worker } from '../../../design/model/topology.ts';
+import { removeWorker, nodesAbsentCheck } from '../../../bundle/shell/nodes.ts';
+import type { PlanDraft } from '../../plan-draft.ts';
+import { withoutElements } from '../../designs/intermediate-design.ts';
+import { livingMaster } from '../../cluster-state/living-hosts.ts';
+
+/**
+ * Plans one step that drains, deletes and resets `workers`.
+ * @param isChange whether the hosts join again as masters
+ */
+export function removeWorkers(
+  draft: PlanDraft,
+  workers: readonly Worker[],
+  isChange = false,
+): void {
+  const after = withoutElements(
+    draft.now,
+    draft.goal,
+    workers.map(({ id }) => id),
+  );
+  const through = livingMaster(draft);
+  const hosts = [...new Set(workers.map(({ host }) => host))].flatMap((host) => {
+    const at = draft.siteHostOf(host);
+    return at === undefined || at.controlPlane !== undefined ? [] : [at];
+  });
+  if (through === undefined || hosts.length === 0) {
+    draft.adoptUnplannedChanges(after);
+    return;
+  }
+  const names = hosts.map(({ name }) => name);
+  draft.add({
+    kind: 'remove-workers',
+    title: isChange
+      ? message({ en: 'Reset worker {names}, so that it can join as a master' }, { names })
+      : message({ en: 'Remove {count} {count|worker|workers}' }, { count: hosts.length }),
+    hosts: hosts.map(({ host }) => host.id),
+    after,
+    ...(isChange && {
+      question: message(
+        {
+          en: 'This step drains {names}, deletes its node and resets the host. The node loses its labels, annotations and taints. Save them first with `kubectl get node {names} -o yaml`, and set them again after the join.',
+        },
+        { names },
+      ),
+    }),
+    run: [
+      ...(isChange
+        ? [
+            stepText({
+              en: 'A node cannot change its role. The host leaves the cluster here and joins again in its new role in the next step.',
+            }),
+          ]
+        : []),
+      stepText({
+        en: 'Drain and remove one worker at a time. The commands do not wait until its pods run elsewhere, so check first that the other nodes can take them. Data in emptyDir volumes is lost.',
+      }),
+      stepCommands(...hosts.map((at) => removeWorker(through, at))),
+    ],
+    check: [
+      stepText({ en: 'The cluster no longer lists them.' }),
+      stepCommands(nodesAbsentCheck(through, hosts)),
+    ],
+    undo: [
+      stepText({
+        en: 'Until the node is reset, `kubectl uncordon` brings it back. After that, it can only join as a new one.',
+      }),
+    ],
+  });
+}

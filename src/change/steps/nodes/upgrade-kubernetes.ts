@@ -1,0 +1,143 @@
+import {
+  checkPackagesItems,
+  upgradeMasters,
+  preUpgradeItems,
+  upgradeKubelets,
+} from '../../../bundle/procedures/upgrade.ts';
+import { saveSnapshot } from '../../../bundle/shell/etcd-members.ts';
+import { stepText } from '../../../bundle/shell/step.ts';
+import { message, type Message } from '../../../design/model/message.ts';
+import { minEtcdPatchForUpgrade, kubeadmEtcdRelease } from '../../../design/model/releases/etcd.ts';
+import { newestKubernetesIfExceeded } from '../../../design/model/releases/newest.ts';
+import { isOlder, releaseText } from '../../../design/model/releases/release.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import type { SiteHost } from '../../../design/site/site-host.ts';
+import type { PlanDraft } from '../../plan-draft.ts';
+import { livingMasters, livingNodes } from '../../cluster-state/living-hosts.ts';
+import { packageSourceDiffers, packagesUrlOf, withTargetProxy } from './change-package-source.ts';
+import { workingEtcdMember } from '../../cluster-state/etcd-members.ts';
+
+/**
+ * Upgrades Kubernetes by one version: first the API servers, then the kubelets, because no program
+ * may be newer than the API server that it uses (version skew policy).
+ */
+export function upgradeKubernetes(
+  draft: PlanDraft,
+  release: string,
+  after: Topology,
+  masters: readonly SiteHost[],
+  kubelets: readonly SiteHost[],
+): void {
+  const hosts = new Set([...masters, ...kubelets].map(({ host }) => host.id));
+  draft.upgrades.push({ release, hosts });
+  if (masters.length === 0) return planKubeletUpgrade(draft, release, after, kubelets);
+  const staticPodIdsOn = (host: string): string[] =>
+    (draft.index.componentsOnHost.get(host) ?? []).flatMap(({ id, kind }) =>
+      kind === 'control-plane' || draft.pods.has(id) ? [id] : [],
+    );
+  const upgrade = { release, cluster: draft.now.cluster };
+  const { run, check, undo } = upgradeMasters(upgrade, masters, livingMasters(draft));
+  const member = workingEtcdMember(draft);
+  draft.add({
+    kind: 'upgrade-kubernetes',
+    title: message({ en: 'Upgrade the masters to Kubernetes {release}' }, { release }),
+    hosts: masters.map(({ host }) => host.id),
+    ...(kubelets.length === 0 ? { after } : {}),
+    away: masters.map(({ host }) => staticPodIdsOn(host.id)),
+    warnings: [
+      ...unknownVersionWarning(release),
+      ...(draft.pods.size === 0 ? [] : etcdUpgradeWarnings(draft, release)),
+    ],
+    noReturn: true,
+    run: [
+      ...preUpgradeItems(upgrade, livingNodes(draft)),
+      // Saves a new snapshot, because the one from the first step lacks all writes since then.
+      ...(member && draft.steps.length > 1
+        ? [saveSnapshot(member, `before-step-${draft.steps.length + 1}.db`)]
+        : []),
+      ...run,
+    ],
+    check,
+    undo,
+  });
+  if (kubelets.length > 0) planKubeletUpgrade(draft, release, after, kubelets);
+}
+
+/**
+ * Lets the first step check the packages of each upgrade, with the source and the HTTP proxy of the
+ * target design. A node that joins later cannot be asked yet.
+ * @param start a draft in the state before the first step
+ */
+export function addPackageChecks(draft: PlanDraft, start: PlanDraft, from: Topology): void {
+  const [first] = draft.steps;
+  if (first === undefined) return;
+  const source = packageSourceDiffers(from, draft.goal) ? packagesUrlOf(draft.goal) : undefined;
+  const withProxy = (remote: string): string => withTargetProxy(draft, from, remote);
+  const checks = draft.upgrades.flatMap(({ release, hosts }) => {
+    const asked = livingNodes(start).filter(({ host }) => hosts.has(host.id));
+    return asked.length === 0 ? [] : checkPackagesItems(release, asked, withProxy, source);
+  });
+  draft.steps[0] = { ...first, check: [...first.check, ...checks] };
+}
+
+/**
+ * Warns if `release` is newer than any that Quorate knows. The plan may then miss its changes, or
+ * the version may be a typo.
+ */
+function unknownVersionWarning(release: string): Message[] {
+  const newest = newestKubernetesIfExceeded(release);
+  if (newest === undefined) return [];
+  return [
+    message(
+      {
+        en: 'Quorate knows Kubernetes up to {newest}. Check that Kubernetes {release} exists, and read its release notes first.',
+      },
+      { newest, release },
+    ),
+  ];
+}
+
+/**
+ * Warns if kubeadm would upgrade stacked etcd to the next minor version from an older patch release
+ * than etcd's guide requires.
+ */
+function etcdUpgradeWarnings(draft: PlanDraft, release: string): Message[] {
+  const [now, next] = [draft.now.cluster.kubernetesVersion, release].map(kubeadmEtcdRelease);
+  const least = now && minEtcdPatchForUpgrade(now);
+  if (now === undefined || next === undefined || now.minor === next.minor) return [];
+  if (least === undefined || !isOlder(now, least)) return [];
+  return [
+    message(
+      {
+        en: 'kubeadm upgrades etcd from {from} to {to}, but etcd’s own guide asks for {least} or later before that. Try this step on a test cluster first.',
+      },
+      { from: releaseText(now), to: releaseText(next), least },
+    ),
+  ];
+}
+
+/** Plans the step that drains `nodes` and upgrades their kubelets, one at a time. */
+function planKubeletUpgrade(
+  draft: PlanDraft,
+  release: string,
+  after: Topology,
+  nodes: readonly SiteHost[],
+): void {
+  const [first] = livingMasters(draft);
+  if (first === undefined) {
+    draft.adoptUnplannedChanges(after);
+    return;
+  }
+  draft.add({
+    kind: 'upgrade-kubernetes',
+    title: message({ en: 'Upgrade the kubelets to {release}' }, { release }),
+    hosts: nodes.map(({ host }) => host.id),
+    after,
+    ...upgradeKubelets({ release, cluster: draft.now.cluster }, first, nodes),
+    undo: [
+      stepText({
+        en: 'A kubelet may be up to three minor versions older than the API servers, so you can reinstall the old package on that node. First set its package source back to the old minor version.',
+      }),
+    ],
+  });
+}
