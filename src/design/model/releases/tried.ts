@@ -60,7 +60,7 @@ export const playedClusters: readonly PlayedCluster[] = [
   { ...fromReadme, design: 'dns-name', traits: ['dns'] },
   { ...earlierRun('1.37.3'), design: 'one-master', traits: ['direct'] },
   { ...earlierRun('1.37.3'), design: 'dns-name', traits: ['dns'] },
-  { ...earlierRun('1.32.3'), design: 'vip-on-masters-older', traits: ['balancer-on-master'] },
+  { release: '1.32.3', design: 'vip-on-masters-older', traits: ['balancer-on-master'] },
   { ...earlierRun('1.33.4'), design: 'external-etcd', traits: ['external-etcd'] },
   { ...earlierRun('1.33.4'), design: 'node-proxies', traits: ['node-proxy'] },
   {
