@@ -7,7 +7,7 @@ import type { Inline } from './blocks/inline.ts';
 import { exportedHostName, namesAsRanges } from './host-sets.ts';
 
 const texts = localizedTexts({
-  stay: 'Keep {hosts} where the table places {count|it|them}, including a hypervisor that it names. Use an affinity rule for each virtual machine, because a live migration can break the verdict.',
+  stay: 'Keep {hosts} in the location, or on the hypervisor, that the table names for {count|it|each}. Use an affinity rule for each virtual machine, because a live migration can break the verdict.',
   apart:
     'If {hosts} are virtual machines, keep them on different hypervisors with an anti-affinity rule. A live migration to the same hypervisor can break the verdict.',
   ssd: 'Each etcd member needs an SSD.',

@@ -73,7 +73,7 @@ describe('the runbook', () => {
     expect(runbook).toContain('`target_type=ip`');
     expect(runbook).toContain('Turn off cross-zone balancing');
     expect(fileOf(cloudDesign({ provider: 'gcp' }), 'RUNBOOK.md')).toContain(
-      'After each join, add that master to `joined`',
+      `apply -var 'joining=[`,
     );
   });
 

@@ -144,8 +144,15 @@ describe('kubespray', () => {
     const { all } = kubesprayExportOf(behindProxy().cloudLoadBalancer('aws'));
     expect(String(all['no_proxy']).split(',')).toEqual(
       expect.arrayContaining([
-        ...['localhost', '127.0.0.1', '.svc', '10.244.0.0/16', '10.96.0.0/16', '.corp.test'],
-        ...['api.example.internal', 'master-1', '10.0.0.11'],
+        'localhost',
+        '127.0.0.1',
+        '.svc',
+        '10.244.0.0/16',
+        '10.96.0.0/16',
+        '.corp.test',
+        'api.example.internal',
+        'master-1',
+        '10.0.0.11',
       ]),
     );
     const withAddress = kubesprayExportOf(behindProxy().kubeVip('10.0.0.100')).all;

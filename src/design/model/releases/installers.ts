@@ -63,6 +63,12 @@ const installers = {
   },
 } as const satisfies Record<string, InstallerRelease>;
 
+/**
+ * The first k0s whose proxy behind the VIP checks the masters itself. Source: k0sproject/k0s,
+ * pkg/component/controller/cplb, read on 2027-01-03.
+ */
+export const k0sProxyChecksSince = '1.34.2';
+
 export type ReleasedInstaller = keyof typeof installers;
 
 export function isReleasedInstaller(id: InstallerId | undefined): id is ReleasedInstaller {

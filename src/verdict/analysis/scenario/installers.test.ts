@@ -57,8 +57,8 @@ it('gives built-in programs no times of others', () => {
   expect(scenarioJson(designFor('talos').kubeVip('10.0.0.100'), 'host-m1')).toContain(
     'm1 > m2, 0–63 s',
   );
-  expect(scenarioJson(designFor('k0s').kubeVip('10.0.0.100'), 'host-m1')).toMatch(
-    /k0s moves .* not known how long/,
+  expect(scenarioJson(designFor('k0s').kubeVip('10.0.0.100'), 'host-m1')).toContain(
+    'm1 > m2, 0–3.2 s',
   );
   expect(scenarioJson(designFor('k3s').nodeProxy(), 'host-m1')).toContain(
     'not known how long requests',

@@ -20,7 +20,7 @@ it('keeps the VIP on a master whose API server stops', () => {
   expect(side?.moves).toEqual([]);
   expect(side?.follows).toMatch(/master-1 holds .* forwards to the masters that work/);
   expect(side?.interrupted).toContainEqual(expect.stringMatching(/^0–1 s: .* to master-1 until/));
-  expect(scenarioTexts(k0s('1.34.1'), scenario)[0]?.follows).toContain('Up to k0s 1.34.1');
+  expect(scenarioTexts(k0s('1.34.1'), scenario)[0]?.follows).toContain('Before k0s 1.34.2');
 });
 
 it('moves the VIP of a lost host, and knows no time for the proxy to drop any host', () => {

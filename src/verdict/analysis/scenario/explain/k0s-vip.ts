@@ -5,6 +5,7 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { k0sVipTimers } from '../../../../design/model/default-timers.ts';
 import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
+import { k0sProxyChecksSince } from '../../../../design/model/releases/installers.ts';
 import { isOlder } from '../../../../design/model/releases/release.ts';
 import type { SideState } from '../../verdict.ts';
 import { nameMessage } from './names.ts';
@@ -16,11 +17,11 @@ const texts = localizedTexts({
     '{holder} holds {endpoint}, because the keepalived of k0s does not check the API server.',
   forwards: 'The proxy of k0s on {holder} forwards to the masters that work.',
   stale:
-    'Up to k0s 1.34.1, the proxy on {holder} learns its targets only from its own API server. Until that is back, some new connections fail.',
+    'Before k0s {release}, the proxy on {holder} learns its targets only from its own API server. Until that is back, some new connections fail.',
 });
 
 const checksMasters = ({ topology }: TopologyIndex): boolean =>
-  !isOlder(topology.cluster.kubernetesVersion, '1.34.2');
+  !isOlder(topology.cluster.kubernetesVersion, k0sProxyChecksSince);
 
 /**
  * The seconds until the holder's proxy drops the masters `lost`. Its check has no timeout, so only
@@ -41,7 +42,11 @@ export function describeKeptK0sVips(now: Situation, side: SideState): Message[] 
   return side.vipHolders.flatMap(({ endpoint, holder: fresh }) => {
     const holder = now.holderOf(side, endpoint);
     if (holder === null || !now.isK0sVip(endpoint)) return [];
-    const data = { holder: nameMessage(index, holder), endpoint: nameMessage(index, endpoint) };
+    const data = {
+      holder: nameMessage(index, holder),
+      endpoint: nameMessage(index, endpoint),
+      release: k0sProxyChecksSince,
+    };
     if (now.isUsable(holder)) return holder === fresh ? [] : message(texts.stays, data);
     const proxy = checksMasters(index) ? texts.forwards : texts.stale;
     const said = side.api === 'unavailable' ? [texts.unchecked] : [texts.unchecked, proxy];
