@@ -1,0 +1,23 @@
+import { zonesWithSameProviderName } from '../../../../design/site/location-labels.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+export const rule = ruleOnDesign({
+  id: 'failure-domain/same-cloud-zone',
+  severity: 'error',
+  title: 'Several zones are one zone of the cloud',
+  says: {
+    same: '{names} have the same name at the provider, {label}, so they fail together.',
+  },
+  why: 'In a cloud, a zone’s node label is the provider’s name of that zone. The verdict counts each zone of the design as a separate one.',
+  remedy: 'Enter the real name of each zone under “Hosts”, or move their hosts into one zone.',
+  field: 'nodeLabel',
+  references: [references.multipleZones],
+  wrong: (index) => {
+    const [label, [first, ...others] = []] = zonesWithSameProviderName(index) ?? [];
+    if (label === undefined || first === undefined) return false;
+    const names = [first, ...others].map(({ name }) => name);
+    return { data: { names, label }, on: [first, ...others] };
+  },
+  fix: null,
+});
