@@ -67,6 +67,15 @@ describe('a plain picture', () => {
     expect(plainLines(box)).toContain('<text x="28" y="14.7" fill="#333">zone</text>');
   });
 
+  it('keeps the round corners of an outline, and gives its title the same colour', () => {
+    const style = 'fill:none !important;stroke:#8b66bd !important;rx:16px !important';
+    const box = `<g class="cluster"><rect style="${style}" width="40" height="40"></rect><g class="cluster-label"><text>path</text></g></g>`;
+    expect(plainLines(box)).toEqual([
+      '<rect x="0" y="0" width="40" height="40" rx="16" fill="none" stroke="#8b66bd"/>',
+      '<text x="20" y="0" fill="#8b66bd">path</text>',
+    ]);
+  });
+
   it('leaves a picture that it cannot read as it is', () => {
     expect(flattenMermaidSvg('<svg>', 'dark', 'serif')).toBe('<svg>');
   });

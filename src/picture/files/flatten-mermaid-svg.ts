@@ -18,6 +18,8 @@ interface Place {
   readonly part: Part;
   /** The centre x of the enclosing subgraph, on which its title is centred. */
   readonly centre?: number;
+  /** The colour of the title of the enclosing subgraph, if that is only an outline. */
+  readonly titleFill?: string | undefined;
 }
 
 /**
@@ -119,9 +121,11 @@ class PlainPicture {
     if (classes.includes('cluster')) {
       const [rect] = elementsIn(element).filter(({ name }) => name === 'rect');
       const { x: left = 0, width = 0 } = rect?.attributes ?? {};
+      const { fill, stroke } = styleOf(rect ?? element, ['fill', 'stroke']);
       return this.#convertChildren(element, {
         ...at,
         part,
+        titleFill: fill === 'none' && stroke !== 'none' ? stroke : undefined,
         centre: at.x + Number(left) + Number(width) / 2,
       });
     }
@@ -130,7 +134,7 @@ class PlainPicture {
 
   #convertText(element: ParsedSvgElement, place: Place): string[] {
     const rows = elementsIn(element).filter(({ name }) => name === 'tspan');
-    const { fill, ...style } = styleOf(element, ['fill', 'opacity']);
+    const { fill = place.titleFill, ...style } = styleOf(element, ['fill', 'opacity']);
     return (rows.length === 0 ? [element] : rows).flatMap((row) => {
       const text = unmaskEntityCodes(svgTextOf(row)).replace(/\s+/g, ' ').trim();
       if (text === '') return [];
@@ -157,7 +161,8 @@ class PlainPicture {
       case 'rect': {
         const [width, height] = [number('width'), number('height')];
         if (width <= 0 || height <= 0) return [];
-        const rx = attributes['rx'] === undefined ? undefined : number('rx');
+        const radius = styleOf(element, ['rx'])['rx'] ?? attributes['rx'];
+        const rx = radius === undefined ? undefined : toPixels(radius);
         const box = { x: dx + number('x'), y: dy + number('y'), width, height, rx };
         return [singleLineSvgTag('rect', { ...box, ...paint })];
       }
