@@ -33,7 +33,7 @@ it('names the change that is fatal, and calls the others harmless', () => {
   const theirs = runCommands(mine, move('host-m3', 'zone-b'), setAddress('host-lb2', '10.0.0.77'));
   expect(effectTexts(theirs)).toEqual([
     '! Fails if zone-b is lost: only 1 of 3 etcd members is left.',
-    'It survives the same.',
+    'The failure tolerance stays the same.',
   ]);
   expect(compareVerdicts(mine, theirs)).toMatchObject({
     before: { state: 'survives' },

@@ -5,7 +5,13 @@ import {
   isUnicastHostAddress,
 } from '../../design/model/network/ip.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { virtualIps, type VirtualIp } from '../../design/graph/virtual-ips.ts';
+import {
+  assumedSubnetOf,
+  subnetOf,
+  virtualIps,
+  type VirtualIp,
+} from '../../design/graph/virtual-ips.ts';
+import { isRunningCluster } from '../../design/model/provenance/running-cluster.ts';
 import type { Host } from '../../design/model/topology.ts';
 import {
   listedUnknownFacts,
@@ -81,6 +87,27 @@ export function invalidAddresses(
     if (ipFamily(address) === undefined) return [{ says: 'notAnAddress', ...violation }];
     if (!isUnicastHostAddress(address)) return [{ says: 'notUnicast', ...violation }];
     return subnet === undefined ? [] : [{ says: 'networkAddress', ...violation }];
+  });
+}
+
+/**
+ * The VIPs outside the host subnets that are the network or broadcast address for their own or the
+ * assumed prefix length, which the configs give them. Hosts are not checked, because the configs
+ * give a host no prefix length, and 10.0.0.255 is a usual address in a /22.
+ */
+export function vipsAtSubnetEdge(
+  index: TopologyIndex,
+): Violation<'networkAddress' | 'inAssumedSubnet'>[] {
+  return index.topology.endpoints.flatMap((vip) => {
+    if (vip.kind !== 'vip') return [];
+    const { address, prefixLength } = vip;
+    const isAssumed = prefixLength === undefined;
+    if (isAssumed && isRunningCluster(index.topology)) return [];
+    if (subnetOf(index, address)?.declared !== false || !isUnicastHostAddress(address)) return [];
+    const subnet = assumedSubnetOf(address, prefixLength);
+    if (subnet === undefined || !isNetworkOrBroadcast(subnet, address)) return [];
+    const says = isAssumed ? 'inAssumedSubnet' : 'networkAddress';
+    return { says, data: { address, owner: vip.name, subnet }, on: [vip], mistyped: true } as const;
   });
 }
 

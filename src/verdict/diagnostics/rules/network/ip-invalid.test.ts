@@ -10,8 +10,28 @@ const withAddresses = (...addresses: string[]) =>
     if (host) host.addresses = addresses;
   });
 
+const withVip = (address: string, prefixLength?: number) =>
+  soundDesign()
+    .vip(address)
+    .with(({ network, endpoints }) => {
+      network.hostSubnets = [];
+      for (const each of endpoints) if (each.kind === 'vip') each.prefixLength = prefixLength;
+    });
+
 ruleTester(rule, {
   valid: [
+    { name: 'a VIP that ends in 255 in its larger subnet', topology: withVip('10.0.0.255', 22) },
+    { name: 'a VIP that ends in 255 and has no subnet', topology: withVip('10.0.0.255', 32) },
+    {
+      name: 'a VIP that ends in 255 in a larger host subnet',
+      topology: withVip('10.0.0.255').with(({ network }) =>
+        network.hostSubnets.push({ cidr: '10.0.0.0/22', stretched: true }),
+      ),
+    },
+    {
+      name: 'a VIP that ends in 255 in a running cluster',
+      topology: withVip('10.0.0.255').with(({ checks }) => (checks.running = true)),
+    },
     { name: 'plain addresses', topology: soundDesign() },
     { name: 'both families', topology: withAddresses('10.0.0.11', 'fd00::11') },
     { name: 'an empty canvas', topology: topology() },
@@ -68,6 +88,18 @@ ruleTester(rule, {
         design.network.hostSubnets.push({ cidr: '10.0.0.0/24', stretched: true }),
       ),
       diagnostics: [{ messageId: 'networkAddress', data: { subnet: '10.0.0.0/24' } }],
+      fix: 'none',
+    },
+    {
+      name: 'a VIP that is the broadcast address for its own prefix length',
+      topology: withVip('10.0.0.127', 25),
+      diagnostics: [{ messageId: 'networkAddress', data: { subnet: '10.0.0.0/25' } }],
+      fix: 'none',
+    },
+    {
+      name: 'a VIP that is the broadcast address of the assumed subnet',
+      topology: withVip('10.0.0.255'),
+      diagnostics: [{ messageId: 'inAssumedSubnet', data: { subnet: '10.0.0.0/24' } }],
       fix: 'none',
     },
     {

@@ -2,7 +2,11 @@ import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { ipFamily, parseCidr } from '../../../../design/model/network/ip.ts';
 import { networkSettings, type Violation } from '../../../conditions/condition.ts';
 import { invalidNetworks } from '../../../conditions/kubeadm.ts';
-import { missingAddressProblems, invalidAddresses } from '../../../conditions/missing.ts';
+import {
+  missingAddressProblems,
+  invalidAddresses,
+  vipsAtSubnetEdge,
+} from '../../../conditions/missing.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -22,6 +26,8 @@ export const rule = ruleOnDesign({
     notUnicast:
       '{address} of “{owner}” cannot belong to a host, because it is a loopback, link-local, multicast, broadcast or reserved address.',
     networkAddress: '{address} of “{owner}” is the network or broadcast address of {subnet}.',
+    inAssumedSubnet:
+      '{address} of “{owner}” is the network or broadcast address of {subnet}, which Quorate assumes. Choose another address, or enter your larger subnet as a host subnet.',
     notANetwork: '“{cidr}” is not a network. Write it as 10.244.0.0/16.',
     missing: 'Host “{host}” has no address, so its config files contain an example.',
     missingAll:
@@ -44,6 +50,7 @@ export const rule = ruleOnDesign({
   ],
   wrong: (index, { design }) => [
     ...invalidAddresses(index),
+    ...vipsAtSubnetEdge(index),
     ...invalidNetworks(index),
     ...invalidSubnets(design),
     ...missingAddressProblems(design),
