@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildDesignBundle } from '../../../bundle/design-bundle.ts';
 import { readinessOf } from '../../../bundle/draft/readiness.ts';
+import { valuesToFill } from '../../../bundle/draft/values-to-fill.ts';
 import { tryPlan } from '../../../design/commands/definition.ts';
 import { realNetworksOf } from '../../../design/commands/series/typed-network.ts';
 import { switchEndpoint } from '../../../design/commands/layers/switch-endpoint.ts';
@@ -9,7 +10,6 @@ import { planConfirmValue } from '../../../design/commands/document/confirm-valu
 import { parseCidr } from '../../../design/model/network/ip.ts';
 import { environments } from '../../../design/model/schema/cluster.ts';
 import { endpointKinds } from '../../../design/model/schema/endpoints.ts';
-import { unfilledValuesOf } from '../../../design/site/open-values.ts';
 import { typedCellCommand } from '../../features/hosts/cells.ts';
 import { hostRows, type HostsTableCell } from '../../features/hosts/rows.ts';
 import { cellsOfDiagnostic, type HostsCell } from '../../store/hosts-cell.ts';
@@ -112,9 +112,11 @@ function fillOpenHostCells(user: LineUser, isAfresh: boolean): void {
   const [known] = realNetworksOf(user.index);
   if (!isAfresh && known !== undefined) fillFromNetworks(user, () => known.cidr);
   fillFromNetworks(user, isAfresh ? () => usual(0) : usual);
-  for (const open of unfilledValuesOf(user.index)) {
+  for (const open of valuesToFill(user.index, 'installer')) {
     if (open.what === 'api-name') typeInCell(user, { what: 'api-name' }, 'api.corp.test');
     else if (open.what === 'interface') typeInCell(user, { ...open, what: 'interface' }, 'ens3');
+    else if (open.what === 'node-label')
+      typeInCell(user, { ...open, what: 'node-label' }, `eu-${open.element}`);
     else if (open.what !== 'address')
       user.edit(planConfirmValue(user.index.topology, open), 'Enter');
   }
