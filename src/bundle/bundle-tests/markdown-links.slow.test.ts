@@ -22,7 +22,9 @@ it.each(designs)('links in the Markdown files of $id lead somewhere', ({ build }
 it.each(designs)('the Markdown files of $id show no marks of Markdown', ({ build }) => {
   const marks = buildDesignBundle(build(), 'en')
     .files.filter(({ path }) => path.endsWith('.md'))
-    .flatMap(({ content }) => content.replace(/^```.*?^```$/gms, '').match(/.*\\[`*].*/g) ?? []);
+    // The star of a suggested size and that of its footnote are meant to be seen.
+    .map(({ content }) => content.replace(/(?<=GiB)\\\*|^\\\*(?= Suggested )/gm, ''))
+    .flatMap((content) => content.replace(/^```.*?^```$/gms, '').match(/.*\\[`*].*/g) ?? []);
   expect(marks).toEqual([]);
 });
 
