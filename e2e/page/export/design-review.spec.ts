@@ -24,7 +24,7 @@ test('downloads the review of the current design', async ({ unopened: designer }
   await designer.startFrom('stacked-3-zones');
   const before = await download(designer);
   expect(before.name).toBe('Three-masters-in-three-zones-review.md');
-  expect(headings(before.text, 1)).toEqual([expect.stringContaining('stacked-3-zones')]);
+  expect(headings(before.text, 1)).toEqual(['Design review: Three masters in three zones']);
   expect(headings(before.text, 2)).toHaveLength(9);
   expect(before.text).toMatch(/\| 1 \| 8 \| /);
   expect(before.text).toContain('[picture]: data:image/svg+xml;base64,');
@@ -49,5 +49,5 @@ test('is written in the language of the page', async ({ unopened: designer }) =>
   const started = designer.page.waitForEvent('download');
   await dialog.getByRole('button', { name: '下载 文档' }).click();
   const text = (await bytesOf(await started)).toString('utf8');
-  expect(headings(text, 1)).toEqual([expect.stringMatching(/\p{Script=Han}.*stacked-3-zones$/u)]);
+  expect(headings(text, 1)).toEqual(['设计评审：3 个 master，分布在 3 个可用区']);
 });
