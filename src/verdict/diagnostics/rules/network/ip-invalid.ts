@@ -27,7 +27,7 @@ export const rule = ruleOnDesign({
       '{address} of “{owner}” cannot belong to a host, because it is a loopback, link-local, multicast, broadcast or reserved address.',
     networkAddress: '{address} of “{owner}” is the network or broadcast address of {subnet}.',
     inAssumedSubnet:
-      '{address} of “{owner}” is the network or broadcast address of {subnet}, which Quorate assumes. Choose another address, or enter your larger subnet as a host subnet.',
+      '{address} of “{owner}” is the network or broadcast address of the assumed {subnet}. Change the address, or enter the host subnet.',
     notANetwork: '“{cidr}” is not a network. Write it as 10.244.0.0/16.',
     missing: 'Host “{host}” has no address, so its config files contain an example.',
     missingAll:
