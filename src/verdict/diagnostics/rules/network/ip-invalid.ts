@@ -39,6 +39,9 @@ export const rule = ruleOnDesign({
   field: 'addresses',
   brief: ({ messageId }) => {
     if (messageId === 'notANetwork') return { en: '{cidr} is not a network' };
+    if (messageId === 'inAssumedSubnet') {
+      return { en: 'The address {address} of {owner} is reserved if its subnet is {subnet}' };
+    }
     return messageId === 'notAnAddress'
       ? { en: 'The address “{address}” of {owner} is not an IP address' }
       : { en: 'The address {address} of {owner} is reserved for another use' };
