@@ -5,8 +5,8 @@ import { topologyIndex, type Workspace } from './workspace.tsx';
 
 const texts = localizedTexts({
   masters:
-    'To try a failure, the design needs masters and etcd. Add them with the button after “Next”, above the canvas.',
-  etcd: 'To try a failure, the design needs etcd. Add it with a button after “Next”, above the canvas.',
+    'To try a failure, the design needs masters and etcd. Add them in the line “Next” above the canvas.',
+  etcd: 'To try a failure, the design needs etcd. Add etcd in the line “Next” above the canvas.',
   readOnly:
     'To try a failure, the design needs masters and etcd. Edit a copy to complete the design.',
 });
