@@ -60,6 +60,26 @@ describe('offeredSlides', () => {
   });
 });
 
+describe('the default slides', () => {
+  it('show the API stopping if a location of any kind has two of three masters', () => {
+    const kinds = fc.constantFrom('zone', 'rack', 'hypervisor', 'switch', 'power');
+    const places = fc.shuffledSubarray(['a', 'a', 'b', 'b', 'c'], { minLength: 3, maxLength: 3 });
+    const reached = countCases();
+    fc.assert(
+      fc.property(kinds, places, (kind, used) => {
+        const builder = topology().domain(kind, 'a').domain(kind, 'b').domain(kind, 'c');
+        const index = indexTopology(
+          builder.stacked(3, { in: used }).loadBalancers(2).vip('10.0.0.100').build(),
+        );
+        if (new Set(used).size === 3) return;
+        reached(index);
+        const fatal = used.find((each, at) => used.indexOf(each) < at);
+        expect(titles(offeredSlides(index), index)).toContain(`${fatal} is lost: the API stops`);
+      }),
+    );
+  });
+});
+
 describe('the chosen slides', () => {
   it('keep their order, without deleted ones and duplicates', () => {
     const slides = offeredSlides(indexTopology(design()));
