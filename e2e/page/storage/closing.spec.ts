@@ -42,3 +42,13 @@ test('without storage, the browser asks until the design is in a file', async ({
   await download;
   expect(await close(page)).toBe(true);
 });
+
+test('Ctrl+S saves a value that is still being typed', async ({ unopened: designer, page }) => {
+  await designer.startFrom('stacked');
+  await designer.openPanel('hosts');
+  const cell = designer.hostsCell('Address of node1');
+  await cell.click();
+  await page.keyboard.type('10.30.0.77');
+  expect((await designer.saveFile()).text).toContain('"10.30.0.77"');
+  await expect(cell).toBeFocused();
+});
