@@ -71,7 +71,7 @@ describe('the default slides', () => {
         const index = indexTopology(
           builder.stacked(3, { in: used }).loadBalancers(2).vip('10.0.0.100').build(),
         );
-        if (new Set(used).size === 3) return;
+        fc.pre(new Set(used).size < 3);
         reached(index);
         const fatal = used.find((each, at) => used.indexOf(each) < at);
         expect(titles(offeredSlides(index), index)).toContain(`${fatal} is lost: the API stops`);
