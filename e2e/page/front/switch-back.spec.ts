@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
+import type { Topology } from '../../../src/design/model/topology.ts';
 import { topology } from '../../../src/testing/topology-builder.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import type { DesignerPage } from '../../support/pages/designer-page.ts';
-import { storedHistory } from '../../support/stored-history.ts';
 
 const design = topology()
   .cluster({ kubernetesVersion: '1.37.1' })
@@ -16,6 +16,14 @@ const design = topology()
 const word = (designer: DesignerPage, hasText: string) =>
   designer.canvas.decisions.filter({ hasText });
 const option = (page: Page, name: string) => page.getByRole('option', { name });
+
+/** The settings of the cluster, and its elements by name. A returning element has a new id. */
+const valuesOf = ({ cluster, hosts, components, endpoints }: Topology) => [
+  cluster,
+  ...[hosts, components, endpoints].map((list) =>
+    Object.fromEntries(list.map((each) => [each.name, { ...each, id: '', host: '', members: [] }])),
+  ),
+];
 
 test.beforeEach(async ({ designer }) => {
   await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design) });
@@ -38,23 +46,25 @@ test('each chooser returns to an option after an edit and a reload', async ({ de
   await option(page, 'Appliance').click();
   await designer.rename('later');
   await designer.saved();
-  // The steps of quick edits are stored a second after the design.
-  await expect.poll(() => page.evaluate(storedHistory)).toMatchObject({ name: 'later' });
   await designer.reload();
   await expect(designer.undoButton()).toBeEnabled();
 
   await word(designer, 'Stacked etcd').click();
-  await expect(option(page, 'External')).toHaveAccessibleDescription(/as you left it/);
+  await expect(option(page, 'External')).toHaveAccessibleDescription(
+    /Brings back this choice’s earlier/,
+  );
   await option(page, 'External').click();
   await page.getByTitle('How do clients reach the API?').click();
-  await expect(designer.frontChoice('pair')).toContainText('as you left it');
+  await expect(designer.frontChoice('pair')).toContainText('Brings back this choice’s earlier');
   await designer.frontChoice('pair').click();
-  await expect(designer.toast('Returned to this choice as you left it')).toBeVisible();
+  await expect(
+    designer.toast('Brought back this choice’s earlier hosts and settings'),
+  ).toBeVisible();
   await word(designer, 'kubeasz').click();
   await option(page, 'kubeadm').click();
-  const { hosts, components, endpoints, cluster, metadata } = await designer.topology();
-  expect(metadata.name).toBe('later');
-  expect(first).toMatchObject({ hosts, components, endpoints, cluster });
+  const last = await designer.topology();
+  expect(last.metadata.name).toBe('later');
+  expect(valuesOf(last)).toEqual(valuesOf(first));
 });
 
 test('an option shows first that it makes the verdict red', async ({ designer, page }) => {
@@ -73,4 +83,26 @@ test('the load balancers move onto the masters and off again', async ({ designer
   await expect(designer.frontChoice('onMasters')).toContainText('In the design');
   await designer.frontChoice('pair').click();
   expect(await designer.topology()).toEqual(first);
+});
+
+test('a switch is stored as its own undo step, without a pause', async ({ designer, page }) => {
+  await word(designer, 'kubeadm').click();
+  await option(page, 'kubeasz').waitFor();
+  // Every edit now follows the last one at once, and the timer for quick edits never ends.
+  await page.evaluate(() => {
+    const [now, later] = [performance.now(), window.setTimeout];
+    performance.now = () => now;
+    Object.assign(window, {
+      setTimeout: (run: () => void, wait?: number) => (wait === 1000 ? 0 : later(run, wait)),
+    });
+  });
+  await option(page, 'kubeasz').click();
+  await word(designer, 'kubeasz').click();
+  await option(page, 'Kubespray').click();
+  await designer.rename('later');
+  await designer.saved();
+  await designer.reload();
+  await designer.undoButton().click();
+  await expect(word(designer, 'Kubespray')).toBeVisible();
+  expect((await designer.topology()).metadata.name).not.toBe('later');
 });

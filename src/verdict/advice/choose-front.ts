@@ -21,8 +21,9 @@ export function applyLoadBalancingChoice(
   draft: DesignDraft,
   front: FrontKind,
   only?: string,
+  keepsTypedAddress = false,
 ): Message {
-  switchLoadBalancing(draft, front, only);
+  switchLoadBalancing(draft, front, only, keepsTypedAddress);
   if (isUnknown(draft.index.topology, 'load-balancers'))
     draft.run(closeUnknownFact(draft.index, { fact: 'load-balancers' }));
   if (draft.index.topology.checks.noSharedVip === true && draft.index.vipsOf.size > 0)

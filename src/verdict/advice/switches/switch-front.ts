@@ -11,6 +11,7 @@ import { vipEndpoints } from '../../../design/graph/load-balancing.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { vipHostsOutsideSubnet } from '../../../design/graph/vip-subnets.ts';
 import type { Cloud } from '../../../design/model/network/environment.ts';
+import { hasNoRealAddress } from '../../../design/model/provenance/example-values.ts';
 import { hasDevices } from '../../../design/model/schema/endpoint-traits.ts';
 import { applyLoadBalancingChoice } from '../choose-front.ts';
 
@@ -22,7 +23,8 @@ export interface FrontVariant {
 
 /**
  * The page's ordinary switch to `front`. Unlike in `quorate edit`, `pair` always means load
- * balancers on their own hosts, and appliances keep the locations of the hosts that they replace.
+ * balancers on their own hosts, appliances keep the locations of the hosts that they replace, and a
+ * typed address stays even if its new holders are in another subnet.
  * @param only ID of the endpoint to replace, if the others must stay
  */
 export function switchFront(
@@ -41,7 +43,8 @@ export function switchFront(
   const isMoved =
     front === 'onMasters' && before.loadBalancers.length > 0 && before.controlPlanes.length > 1;
   if (isMoved) moveBalancersToMasters(draft);
-  applyLoadBalancingChoice(draft, isMoved ? 'pair' : front, draft.index.topology.endpoints[at]?.id);
+  const id = draft.index.topology.endpoints[at]?.id;
+  applyLoadBalancingChoice(draft, isMoved ? 'pair' : front, id, true);
   if (cloud !== undefined) setCloud(draft, cloud);
   if (wasOnMasters !== areBalancersOnMasters(draft.index)) keepBalancerSettings(draft, before);
   if (front === 'onMasters' && !wasOnMasters) suggestVipForMasters(draft);
@@ -63,11 +66,12 @@ function moveBalancersToMasters(draft: DesignDraft): void {
   }
 }
 
-/** Replaces the address of a VIP that no master could hold, because it is in another subnet. */
+/** Replaces the example address of a VIP that no master could hold, because it is in another subnet. */
 function suggestVipForMasters(draft: DesignDraft): void {
   const { index } = draft;
   const masters = hostsOf(index, index.controlPlanes);
   for (const vip of vipEndpoints(index)) {
+    if (!hasNoRealAddress(index.topology, { addresses: [vip.address] })) continue;
     const strays = vipHostsOutsideSubnet(index, vip).map(({ host }) => host);
     const address = freeAddressInSharedSubnet(index, masters);
     if (address === undefined || !masters.every((each) => strays.includes(each))) continue;
