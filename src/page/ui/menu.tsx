@@ -10,15 +10,19 @@ import type { MenuItem } from './menu-items.tsx';
  * tries again.
  */
 const loadMenus = () => import('./menu-content.tsx');
-function lazyMenuPart<Props extends object>(
+/** The entries of a menu, loaded on first use. */
+export const MenuEntries = lazyComponent(async () => (await loadMenus()).MenuItems);
+/** Loads a menu with `MenuEntries`, because it focuses its first entry when it appears. */
+function lazyMenu<Props extends object>(
   choose: (content: Awaited<ReturnType<typeof loadMenus>>) => FunctionComponent<Props>,
 ) {
-  return lazyComponent(async () => choose(await loadMenus()));
+  return lazyComponent(async () => {
+    await MenuEntries.preload();
+    return choose(await loadMenus());
+  });
 }
-const ButtonMenu = lazyMenuPart((content) => content.ButtonMenu);
-const PointMenu = lazyMenuPart((content) => content.PointMenu);
-/** The entries of a menu, loaded on first use. */
-export const MenuEntries = lazyMenuPart((content) => content.MenuItems);
+const ButtonMenu = lazyMenu((content) => content.ButtonMenu);
+const PointMenu = lazyMenu((content) => content.PointMenu);
 
 /**
  * Rethrows as an unhandled rejection, which the page reports. The UI components have no error
