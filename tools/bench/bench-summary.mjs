@@ -87,7 +87,13 @@ export function measurePanels(browser) {
   const openings = JSON.parse(runBenchmark('panels.js', [browser, String(RUNS)], 10));
   return Object.entries(openings).map(([panel, runs]) => {
     const of = (/** @type {keyof PanelOpenings} */ key) => median(runs.map((run) => run[key]));
-    return { panel, first: of('first'), later: of('later'), longestTask: of('longestTask') };
+    return {
+      panel,
+      first: of('first'),
+      atOnce: of('atOnce'),
+      later: of('later'),
+      longestTask: of('longestTask'),
+    };
   });
 }
 
@@ -184,7 +190,9 @@ export async function benchSummary(browser, update) {
   const rows = [
     ...firstVisit(browser),
     hundred.again,
-    ...measurePanels(browser).flatMap(({ first, later }) => [alone(first), alone(later)]),
+    ...measurePanels(browser).flatMap(({ first, atOnce, later }) =>
+      [first, atOnce, later].map(alone),
+    ),
     thousand.near,
     thousand.far,
     hundred.typing,

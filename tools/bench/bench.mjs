@@ -4,7 +4,7 @@
  * - `analysis`: time and memory of the exact analysis, with each design in its own process, compared
  *   with SCRAM (Debian package `scram`) on the same fault trees, if it is installed
  * - `rules`: all rules on designs with 100 and 1,000 hosts
- * - `panels`: the first and a later opening of Mermaid and Files
+ * - `panels`: the first opening of Mermaid and Files, with and without a rest before it, and a later one
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -155,10 +155,11 @@ async function panels() {
   await build({ root: ROOT, logLevel: 'warn' });
   console.log('Milliseconds. longest task: while the idle page loads the panels, 0 if below 50.\n');
   printedTable([
-    ['panel', 'first', 'later', 'longest task'],
-    ...measurePanels(browserPath()).map(({ panel, first, later, longestTask }) => [
+    ['panel', 'first', 'first, at once', 'later', 'longest task'],
+    ...measurePanels(browserPath()).map(({ panel, first, atOnce, later, longestTask }) => [
       panel,
       ms(first),
+      ms(atOnce),
       ms(later),
       longestTask.toFixed(0),
     ]),

@@ -2,7 +2,7 @@
  * Measures how long Mermaid and Files take to open. `node dist-bench/panels.js CHROMIUM RUNS` opens
  * each panel in new browser profiles, and prints the figures as JSON.
  */
-import { chromium, type Browser } from '@playwright/test';
+import { chromium, type Browser, type Page } from '@playwright/test';
 import { testIds } from '../../src/page/ui/test-ids.ts';
 import { serveBuiltPage } from './serve.ts';
 
@@ -12,6 +12,8 @@ const [executablePath = '/usr/bin/chromium', runs = '5'] = process.argv.slice(2)
 export interface PanelOpenings {
   /** From the click until the panel shows its content. */
   readonly first: number;
+  /** Like `first`, but the click follows the verdict at once, so nothing is preloaded. */
+  readonly atOnce: number;
   readonly later: number;
   /** The longest task between the verdict and the first click. 0 if none took 50 ms. */
   readonly longestTask: number;
@@ -47,7 +49,8 @@ async function longestTaskWithin(milliseconds: number): Promise<number> {
   return longest;
 }
 
-async function openTwice(browser: Browser, address: string, panel: Panel): Promise<PanelOpenings> {
+/** Opens a template in a new browser profile, and waits for its verdict. */
+async function pageWithVerdict(browser: Browser, address: string): Promise<Page> {
   const page = await browser.newPage({
     viewport: { width: 1440, height: 900 },
     // The service worker's downloads would distort the measurement.
@@ -56,14 +59,27 @@ async function openTwice(browser: Browser, address: string, panel: Panel): Promi
   await page.goto(address);
   await page.getByTestId(testIds.template('stacked-3-zones')).click();
   await page.getByTestId(testIds.verdictSentence).waitFor();
+  return page;
+}
+
+async function measureOpenings(
+  browser: Browser,
+  address: string,
+  panel: Panel,
+): Promise<PanelOpenings> {
+  const action = `[data-action=show-${panel}]`;
+  const unrested = await pageWithVerdict(browser, address);
+  const atOnce = await unrested.locator(action).evaluate(clickAndSee, contents[panel]);
+  await unrested.close();
+  const page = await pageWithVerdict(browser, address);
   const longestTask = await page.evaluate(longestTaskWithin, reading);
-  const button = page.locator(`[data-action=show-${panel}]`);
+  const button = page.locator(action);
   const first = await button.evaluate(clickAndSee, contents[panel]);
   await button.click();
   await page.waitForTimeout(1000);
   const later = await button.evaluate(clickAndSee, contents[panel]);
   await page.close();
-  return { first, later, longestTask };
+  return { first, atOnce, later, longestTask };
 }
 
 const site = await serveBuiltPage('dist');
@@ -74,7 +90,7 @@ const browser = await chromium.launch({
 const openings: Record<Panel, PanelOpenings[]> = { mermaid: [], files: [] };
 for (let run = 0; run < Number(runs); run += 1) {
   for (const panel of ['mermaid', 'files'] as const)
-    openings[panel].push(await openTwice(browser, site.address, panel));
+    openings[panel].push(await measureOpenings(browser, site.address, panel));
 }
 await browser.close();
 site.close();
