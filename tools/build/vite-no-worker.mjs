@@ -26,6 +26,8 @@ addEventListener('activate', (event) => {
 function answerIn(middlewares) {
   middlewares.use((request, response, next) => {
     const { pathname } = new URL(request.url ?? '/', 'http://localhost');
+    // Tells the page not to ask for a worker. A browser that has one asks by itself.
+    response.setHeader('server-timing', 'no-service-worker');
     if (!pathname.endsWith('/service-worker.js')) return next();
     response.setHeader('content-type', 'text/javascript');
     response.setHeader('cache-control', 'no-store');

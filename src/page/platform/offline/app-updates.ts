@@ -16,7 +16,7 @@ export interface AppUpdates {
 
 /** Functions of the browser that this module needs. */
 export interface UpdateBrowser {
-  /** Undefined if the browser has no service workers or the page came over plain HTTP. */
+  /** Undefined if the browser or the server has no service worker, or over plain HTTP. */
   readonly workers: ServiceWorkerContainer | undefined;
   readonly locks: LockManager | undefined;
   /** Resolves when the page has loaded and is idle. */
@@ -150,9 +150,18 @@ const failuresKey = 'quorate.failed-updates';
 /** Milliseconds after the page load before the service worker may use the network. */
 const REST = 3000;
 
+/**
+ * Whether the page came with the header `Server-Timing: no-service-worker`, as from `npm start` and
+ * `quorate serve`. A page can read this header of its own response without a further request.
+ */
+function isServedWithoutWorker(): boolean {
+  const [page] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return page?.serverTiming?.some(({ name }) => name === 'no-service-worker') === true;
+}
+
 function realUpdateBrowser(): UpdateBrowser {
   return {
-    workers: navigator.serviceWorker as ServiceWorkerContainer | undefined,
+    workers: isServedWithoutWorker() ? undefined : navigator.serviceWorker,
     locks: navigator.locks as LockManager | undefined,
     settled: async () => {
       if (document.readyState !== 'complete') {
