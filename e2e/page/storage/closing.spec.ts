@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { DesignerPage } from '../../support/pages/designer-page.ts';
 
@@ -51,4 +52,23 @@ test('Ctrl+S saves a value that is still being typed', async ({ unopened: design
   await page.keyboard.type('10.30.0.77');
   expect((await designer.saveFile()).text).toContain('"10.30.0.77"');
   await expect(cell).toBeFocused();
+});
+
+test('Ctrl+S saves a name or a note that is being typed on the canvas', async ({
+  unopened: designer,
+  page,
+}) => {
+  const { canvas } = designer;
+  await designer.startFrom('stacked-3-zones');
+  await canvas.shape('host', 'lb-1').press('F2');
+  await page.getByTestId(testIds.renameField).fill('edge');
+  expect((await designer.saveFile()).text).toContain('"name": "edge"');
+  await expect(canvas.shape('host', 'edge')).toBeFocused();
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(canvas.shape('host', 'lb-1')).toBeVisible();
+
+  await canvas.dropOnHost('note', 'master-1');
+  await page.getByRole('textbox', { name: /^Note on/ }).fill('On loan');
+  expect((await designer.saveFile()).text.match(/On loan/g)).toHaveLength(1);
+  await expect(page.getByRole('button', { name: /^Note on/ })).toHaveCount(1);
 });

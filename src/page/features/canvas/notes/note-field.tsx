@@ -42,7 +42,8 @@ export function NoteField({ label, text, width, longest, onEnd }: NoteFieldProps
     hasEnded.current = onEnd(written, byKey);
   };
   const handleKey = (event: KeyboardEvent): void => {
-    event.stopPropagation();
+    // Keys with Ctrl or Cmd go on to the page's shortcuts, such as Ctrl+S.
+    if (!event.ctrlKey && !event.metaKey) event.stopPropagation();
     if (isComposing(event.nativeEvent)) return;
     if (event.key !== 'Escape' && (event.key !== 'Enter' || event.shiftKey)) return;
     event.preventDefault();
