@@ -15,8 +15,15 @@ export class Fingers {
   async move(...ways: readonly (readonly [from: Point, to: Point])[]): Promise<void> {
     const at = (part: number): Point[] =>
       ways.map(([[x, y], to]) => [x + (to[0] - x) * part, y + (to[1] - y) * part]);
-    await this.#send('touchStart', at(0));
-    for (const part of [0.25, 0.5, 0.75, 1]) await this.#send('touchMove', at(part));
+    await this.follow(...[0, 0.25, 0.5, 0.75, 1].map(at));
+  }
+
+  /** Puts the fingers on each set of points in turn, then lifts them. A further point is a new finger. */
+  async follow(...steps: readonly (readonly Point[])[]): Promise<void> {
+    for (const [step, points] of steps.entries()) {
+      const isMove = points.length === steps[step - 1]?.length;
+      await this.#send(isMove ? 'touchMove' : 'touchStart', points);
+    }
     await this.#send('touchEnd', []);
   }
 

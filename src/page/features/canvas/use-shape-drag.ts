@@ -110,15 +110,21 @@ export function useShapeDrag(
   const onDragStart = useCallback<OnNodeDrag<CanvasNode>>(() => {
     const given = new AbortController();
     escape.current = given;
+    const cancel = (): void => {
+      given.abort();
+      putDown();
+    };
     const onKeyDown = (event: KeyboardEvent): void => {
       if (event.key !== 'Escape') return;
       // Escape cancels only the drag and keeps the selection.
       event.preventDefault();
       event.stopPropagation();
-      given.abort();
-      putDown();
+      cancel();
     };
-    addEventListener('keydown', onKeyDown, { capture: true, signal: given.signal });
+    const options = { capture: true, signal: given.signal };
+    addEventListener('keydown', onKeyDown, options);
+    // A second finger begins a pinch. React Flow then ends the drag without calling `onDrop`.
+    addEventListener('touchstart', cancel, options);
   }, [putDown]);
 
   const commandFor = useCallback(

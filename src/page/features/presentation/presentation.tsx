@@ -22,12 +22,13 @@ import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
 import styles from './presentation.module.css';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useSlidesAndStartIndex, useDescribedSlides } from './use-slides.ts';
+import { useSwipe } from './use-swipe.ts';
 import { texts } from './texts.ts';
 import { useDesignTitle } from '../../platform/react/use-design-title.ts';
 
 const signs = { green: CircleCheck, amber: TriangleAlert, red: CircleX };
 
-/** Shows the effects of one failure per slide, full screen. Turn slides by keyboard or pointer. */
+/** Shows the effects of one failure per slide, full screen. Turn slides by key, button or swipe. */
 export function Presentation(): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
@@ -49,6 +50,7 @@ export function Presentation(): ReactElement {
     event.preventDefault();
     goTo(step === 'first' ? 0 : step === 'last' ? last : at + step);
   };
+  const swipe = useSwipe((step) => goTo(at + step));
   if (slide === undefined) return <></>;
   const title = say(slide.title);
   const [lost, effect, note] = [slide.lost, slide.effect, slide.note].map((each) =>
@@ -67,6 +69,7 @@ export function Presentation(): ReactElement {
         className={styles['stage']}
         data-notes={notes || undefined}
         style={{ background: pictureColours[theme].ground }}
+        {...swipe}
       >
         <header className={styles['head']}>
           <h2 data-tone={slide.tone}>
