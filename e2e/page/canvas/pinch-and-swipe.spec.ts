@@ -49,6 +49,12 @@ test('a pinch on hosts zooms, and moves no host', async ({ unopened: designer, p
     last[0] - middle[0],
     -1,
   );
+
+  // Only one finger is on a host.
+  const wide = await canvas.zoom();
+  const beside: Point = [first[0], 780];
+  await fingers.move([first, first], [beside, [first[0], (first[1] + beside[1]) / 2]]);
+  expect(await canvas.zoom()).toBeCloseTo(wide / 2, -1);
   expect(await designer.topology()).toEqual(before);
 });
 

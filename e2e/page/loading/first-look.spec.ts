@@ -58,3 +58,10 @@ test('the palette works before the canvas has arrived', async ({ designer }) => 
   await page.mouse.up();
   await expect(canvas.shapes('load-balancer')).toHaveCount(2);
 });
+
+test('each prerendered page has the templates', async ({ request }) => {
+  const html = await (await request.get('./')).text();
+  const pages = html.split('<template lang=').slice(1);
+  expect(pages.length).toBeGreaterThan(0);
+  for (const page of pages) expect(page).toMatch(/>(?:All \d+ templates|全部 \d+ 个模板)</);
+});
