@@ -2,6 +2,7 @@ import { linkTexts } from '../../../src/page/app/opening/watch-share-links.ts';
 import { rule as sharedDomain } from '../../../src/verdict/diagnostics/rules/lb/shared-domain.ts';
 import { encodeTopology } from '../../../src/design/persistence/encoded-topology.ts';
 import { writeDocument } from '../../../src/design/persistence/write-document.ts';
+import { withDesignName } from '../../../src/design/model/with-design-name.ts';
 import { runCommands } from '../../../src/testing/edits/run-commands.ts';
 import { topology } from '../../../src/testing/topology-builder.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
@@ -63,6 +64,26 @@ test('a colleague’s file shows its changes, and each is accepted or undone', a
   await expect(changes.state('before')).toContainText('colleague.json');
   await changes.state('before').click();
   await expect(page.getByRole('option', { name: /^payments/ })).toHaveCount(0);
+});
+
+test('an unrelated design with the same default name opens as its own', async ({ designer }) => {
+  const { canvas, changes } = designer;
+  const unnamed = (design: typeof mine) => ({
+    name: 'untitled.json',
+    content: writeDocument(withDesignName(design, 'untitled')),
+  });
+  const hosts = mine.hosts.map((host, at) => ({ ...host, addresses: [`10.9.0.${at + 1}`] }));
+  await designer.dropFiles(unnamed(mine));
+  await expect(canvas.shape('host', 'lb-1')).toBeVisible();
+  await designer.saved();
+  await designer.dropFiles(unnamed({ ...mine, hosts }));
+  await expect(canvas.shape('host', 'lb-1')).toContainText('10.9.0.');
+  await expect(changes.root).toBeHidden();
+  await designer.saved();
+
+  // The first design is still stored, and its changed copy finds it.
+  await designer.dropFiles(unnamed(theirs));
+  await expect(changes.rows).toHaveCount(2);
 });
 
 test('no link can be drawn while changes are shown', async ({ designer }) => {

@@ -4,3 +4,6 @@ import { emptyTopology, type Topology } from './topology.ts';
 export function blankTopology(): Topology {
   return emptyTopology('untitled');
 }
+
+/** The name of an imported design whose files do not name the cluster. */
+export const unnamedImportName = 'cluster';

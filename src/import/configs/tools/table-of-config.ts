@@ -1,3 +1,4 @@
+import { unnamedImportName } from '../../../design/model/blank-topology.ts';
 import type { Table } from '../../../design/commands/table/column-fields.ts';
 import { type TableReading, readTable } from '../../../design/commands/table/read-table.ts';
 import { assembleDesign } from '../assemble/assemble.ts';
@@ -20,7 +21,7 @@ export function tableOfConfig(given: string, file: string): Table | undefined {
   return {
     ...read.table,
     ...(read.facts.some((fact) => fact.kind === 'cluster' && fact.settings.installer) && {
-      imported: assembleDesign(read.facts, 'cluster', [], new Map(), ['ansible']).topology,
+      imported: assembleDesign(read.facts, unnamedImportName, [], new Map(), ['ansible']).topology,
     }),
     unread: read.notes.flatMap(({ leftOut }) => (leftOut ? (leftOut.about ?? file) : [])),
   };

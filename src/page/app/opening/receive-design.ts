@@ -31,7 +31,7 @@ export async function receiveDesign(
 ): Promise<void> {
   const { document, session, openDesign } = workspace;
   const openApart = (): void => openDesign(topology, { handle });
-  const known = await findKnownDesign(workspace, storage, topology);
+  const known = await findKnownDesign(workspace, storage, topology, edited?.from);
   // Open it as its own design if it is unknown. Do the same for an unchanged writable file, so that
   // the user can go on working in that file.
   if (known === undefined || (known.isEqual && handle !== undefined)) {
@@ -65,11 +65,13 @@ interface Known {
 /**
  * Finds `given` among this browser's designs: an identical one, or else another revision of it. The
  * open design is tried first, then stored ones, newest first.
+ * @param source the design from which an edited diagram was exported
  */
 async function findKnownDesign(
   { document }: Workspace,
   storage: DesignStorage,
   given: Topology,
+  source: Topology | undefined,
 ): Promise<Known | undefined> {
   // If the storage fails, search no stored designs, so that the design still opens.
   const stored = await storage.listNewest(maxCandidates).catch(() => []);
@@ -85,8 +87,14 @@ async function findKnownDesign(
     const isEqual = holdSameDesign(design.text, text);
     if (reading.ok) states.push({ id: design.id, topology: reading.topology, isEqual });
   }
+  const isSource = (state: Known): boolean =>
+    source !== undefined &&
+    holdSameDesign(serialiseForStorage(state.topology), serialiseForStorage(source));
   return (
     states.find(({ isEqual }) => isEqual) ??
-    states.find((state) => hasContent(state.topology) && isSameDesign(state.topology, given))
+    states.find(
+      (state) =>
+        hasContent(state.topology) && (isSameDesign(state.topology, given) || isSource(state)),
+    )
   );
 }
