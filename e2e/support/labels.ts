@@ -5,7 +5,7 @@ import {
   addTranslations,
   inLanguage,
   languages,
-  renderMessage,
+  renderOnPage,
   type Language,
   type Localized,
   type Message,
@@ -107,7 +107,7 @@ function fill(text: LabelText, data: Data, language: Language): readonly string[
   const one = Object.fromEntries(open(/\{(\w+)\|/g).map((name) => [name, 1]));
   const forms = Object.keys(one).length === 0 ? [{}] : [{}, one];
   return forms.map((form) =>
-    renderMessage({ text: message.text, data: { ...anything, ...form, ...known } }, language),
+    renderOnPage({ text: message.text, data: { ...anything, ...form, ...known } }, language),
   );
 }
 

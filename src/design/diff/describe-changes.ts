@@ -1,3 +1,4 @@
+import { nameInLabel } from '../graph/name-of.ts';
 import { localizedTexts, message, verbatim, type Message } from '../model/message.ts';
 import type { Topology } from '../model/topology.ts';
 import { DiffDescriber, elementKindLabel, type ValueChange } from './describe-diff.ts';
@@ -52,12 +53,15 @@ export function describeChanges(
     }
     const [first, ...others] = change.parts as [ElementChange, ...ElementChange[]];
     const name = (first.after ?? first.before)?.['name'];
+    const design = first.after === null ? before : after;
     return {
       ...plain,
       id: first.id,
       name:
-        typeof name === 'string' && name ? verbatim(name) : describer.describeElement(first).title,
-      event: addedOrRemovedLabel(first, others, first.after === null ? before : after),
+        typeof name === 'string' && name
+          ? verbatim(nameInLabel(design, first.id))
+          : describer.describeElement(first).title,
+      event: addedOrRemovedLabel(first, others, design),
       values: describer.valueChanges(first),
     };
   });

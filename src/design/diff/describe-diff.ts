@@ -1,7 +1,8 @@
+import { nameInText, nameOf, nameWithRole } from '../graph/name-of.ts';
 import { plainText } from '../../format/text.ts';
 import { withDeviceCards } from '../graph/device-cards.ts';
 import { clientAddressOf } from '../graph/endpoint-target.ts';
-import { indexTopology } from '../graph/topology-index.ts';
+import { indexTopology, type TopologyIndex } from '../graph/topology-index.ts';
 import { shownKind } from '../model/control-plane/installer.ts';
 import {
   componentKindNames,
@@ -26,7 +27,6 @@ import {
   propertyOf,
 } from '../model/properties/registry.ts';
 import {
-  elementCollections,
   type Cluster,
   type ElementCollection,
   type Topology,
@@ -42,7 +42,7 @@ import type {
   TopologyDiff,
   NoteChange,
 } from './diff-topologies.ts';
-import { clipValue, describeChangedValue, elementNameOrId } from './describe-value.ts';
+import { clipValue, describeChangedValue } from './describe-value.ts';
 
 const texts = localizedTexts({
   arrow: '{field}: {before} → {after}',
@@ -107,8 +107,8 @@ const longestNote = 40;
 
 /** Puts the differences between two designs into words. */
 export class DiffDescriber {
-  readonly #before: ReadonlyMap<string, TopologyElement>;
-  readonly #after: ReadonlyMap<string, TopologyElement>;
+  readonly #before: TopologyIndex;
+  readonly #after: TopologyIndex;
   readonly #clusters: Readonly<Record<'before' | 'after', Cluster>>;
   readonly #checks: Readonly<Record<'before' | 'after', Topology['checks']>>;
   readonly #result: Topology;
@@ -117,8 +117,9 @@ export class DiffDescriber {
     this.#result = after;
     this.#clusters = { before: before.cluster, after: after.cluster };
     this.#checks = { before: before.checks, after: after.checks };
-    this.#before = elementsById(before);
-    this.#after = elementsById(after);
+    // Include devices, so that a note on a device can show its name.
+    this.#before = withDeviceCards(indexTopology(before));
+    this.#after = withDeviceCards(indexTopology(after));
   }
 
   /**
@@ -134,8 +135,8 @@ export class DiffDescriber {
   }: ElementChange): readonly ValueChange[] {
     const element = after ?? before;
     const owner = element === null ? '' : propertyOwnerOf(collection, element);
-    const locationName = (names: ReadonlyMap<string, TopologyElement>, id: string | null) =>
-      id === null ? texts.nowhere : elementNameOrId(names, id);
+    const locationName = (index: TopologyIndex, id: string | null) =>
+      id === null ? texts.nowhere : nameOf(index, id);
     const moved = place && {
       field: null,
       before: locationName(this.#before, place.from),
@@ -157,7 +158,7 @@ export class DiffDescriber {
     fields,
   }: ElementChange): ChangeDescription {
     const element = after ?? before;
-    const names = after === null ? this.#before : this.#after;
+    const index = after === null ? this.#before : this.#after;
     const cluster = this.#clusters[after === null ? 'before' : 'after'];
     const owner = element === null ? '' : propertyOwnerOf(collection, element);
     const moved =
@@ -173,7 +174,7 @@ export class DiffDescriber {
       id,
       group: collection === 'links' ? 'links' : 'elements',
       change,
-      title: element === null ? verbatim(id) : elementTitle(collection, element, names, cluster),
+      title: element === null ? verbatim(id) : elementTitle(collection, element, index, cluster),
       details: [
         ...moved,
         ...fields.flatMap((field) => this.describeProperty(owner, field)).map(formatChange),
@@ -218,7 +219,7 @@ export class DiffDescriber {
     const { id, before, after } = change;
     const { text = '', on } = after ?? before ?? {};
     const data = { text: clipValue(plainText(text), longestNote) };
-    const names = after === null ? this.#before : this.#after;
+    const index = after === null ? this.#before : this.#after;
     return {
       id,
       group: 'settings',
@@ -226,7 +227,7 @@ export class DiffDescriber {
       title:
         on === undefined || change.change === 'moved'
           ? message(texts.note, data)
-          : message(texts.noteOn, { ...data, name: elementNameOrId(names, on) }),
+          : message(texts.noteOn, { ...data, name: nameWithRole(index, on) }),
       details: this.noteValueChanges(change).map((value) =>
         value.field === null
           ? message(texts.place, { from: value.before, to: value.after })
@@ -239,8 +240,8 @@ export class DiffDescriber {
   noteValueChanges({ before, after }: NoteChange): readonly ValueChange[] {
     if (before === null || after === null) return [];
     const [from, to] = [
-      before.on === undefined ? texts.design : elementNameOrId(this.#before, before.on),
-      after.on === undefined ? texts.design : elementNameOrId(this.#after, after.on),
+      before.on === undefined ? texts.design : nameWithRole(this.#before, before.on),
+      after.on === undefined ? texts.design : nameWithRole(this.#after, after.on),
     ];
     const [was, is] = [clipValue(plainText(before.text)), clipValue(plainText(after.text))];
     return [
@@ -259,7 +260,7 @@ export class DiffDescriber {
     if (owner === 'external-lb' && change.field === 'devices') {
       const told = deviceChanges(change, (side, id) => {
         if (id === undefined) return texts.nowhere;
-        return elementNameOrId(side === 'before' ? this.#before : this.#after, id);
+        return nameOf(side === 'before' ? this.#before : this.#after, id);
       });
       if (told.length > 0) return told;
     }
@@ -319,12 +320,12 @@ export class DiffDescriber {
     };
   }
 
-  #describeLocation(names: ReadonlyMap<string, TopologyElement>, id: string | null): Message {
+  #describeLocation(index: TopologyIndex, id: string | null): Message {
     if (id === null) return message(texts.nowhere);
-    const element = names.get(id);
+    const element = index.elements.get(id);
     if (element === undefined) return verbatim(id);
     const collection = 'addresses' in element ? 'hosts' : 'failureDomains';
-    return elementTitle(collection, element, names, this.#clusters.after);
+    return elementTitle(collection, element, index, this.#clusters.after);
   }
 }
 
@@ -335,16 +336,16 @@ function formatChange({ field, before, after }: ValueChange): Message {
 function elementTitle(
   collection: ElementCollection,
   element: TopologyElement,
-  names: ReadonlyMap<string, TopologyElement>,
+  index: TopologyIndex,
   cluster: Cluster,
 ): Message {
   if ('from' in element) {
     return message(texts.link, {
-      from: elementNameOrId(names, String(element.from)),
-      to: elementNameOrId(names, String(element.to)),
+      from: nameInText(index, String(element.from)),
+      to: nameInText(index, String(element.to)),
     });
   }
-  const name = 'name' in element && element.name !== '' ? String(element.name) : element.id;
+  const name = nameInText(index, element.id);
   return kindWithName(elementKindLabel(collection, element, cluster), name);
 }
 
@@ -364,16 +365,6 @@ export function elementKindLabel(
   return (Object.hasOwn(names, kind) ? names[kind] : undefined) ?? texts.host;
 }
 
-function kindWithName(kind: Localized, name: string): Message {
+function kindWithName(kind: Localized, name: MessageValue): Message {
   return message(texts.named, { kind, name });
-}
-
-function elementsById(stored: Topology): ReadonlyMap<string, TopologyElement> {
-  // Include devices, so that a note on a device can show its name.
-  const { topology } = withDeviceCards(indexTopology(stored));
-  return new Map<string, TopologyElement>(
-    elementCollections.flatMap((collection) =>
-      topology[collection].map((element) => [element.id, element] as const),
-    ),
-  );
 }

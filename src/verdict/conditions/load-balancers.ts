@@ -135,7 +135,7 @@ export const duplicateBackendName: Condition<TopologyIndex> = (index) => {
   }
   return Array.from(found, ([master, { balancers, first }]) => {
     const [loadBalancer] = balancers;
-    const names = { name: master.name, first: first.name, loadBalancer: loadBalancer!.name };
+    const names = { name: master.name, first: first.name, loadBalancer: loadBalancer! };
     return {
       data: { ...names, server: identifierSlug(master.name, nameOfServer) },
       on: [master, first, loadBalancer!] as const,

@@ -1,3 +1,4 @@
+import { nameInText } from '../../graph/name-of.ts';
 import { etcdAccessOf, indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
 import { message, type Localized, type Message, type MessageData } from '../../model/message.ts';
 import type {
@@ -95,7 +96,7 @@ function planOneDirection(index: TopologyIndex, a: End, b: End): ConnectionPlan 
     case 'load-balancer':
       if (b.kind === 'control-plane') return planForwardsLink(index, a, b);
       if (b.kind === 'load-balancer') return planSharedVip(index, a, b);
-      if (b.kind === 'vip') return planJoinVip(b, a);
+      if (b.kind === 'vip') return planJoinVip(index, b, a);
       if (b.kind === 'kube-vip') return refusePlan(texts.kubeVipNeedsMaster);
       if (b.kind === 'direct') return refusePlan(texts.directToLoadBalancer);
       if (isEtcd(b)) return refusePlan(texts.etcdBehindLoadBalancer);
@@ -116,7 +117,7 @@ function planOneDirection(index: TopologyIndex, a: End, b: End): ConnectionPlan 
       return b.kind === 'control-plane' ? planDirectLink(index, a, b) : undefined;
     case 'control-plane':
       if (isEtcd(b)) return planEtcdLink(index, a, b);
-      if (b.kind === 'kube-vip') return planJoinVip(b, a);
+      if (b.kind === 'kube-vip') return planJoinVip(index, b, a);
       if (b.kind === 'vip') return refusePlan(texts.vipNeedsLoadBalancer);
       return b.kind === 'control-plane' ? refusePlan(texts.masters) : undefined;
     case 'worker':
@@ -132,7 +133,11 @@ function isEtcd(end: End): end is Extract<End, { kind?: 'etcd' | undefined }> {
 
 function planForwardsLink(index: TopologyIndex, from: End, to: Component): ConnectionPlan {
   const exists = (index.linksFrom.get(from.id) ?? []).some((link) => link.to === to.id);
-  if (exists) return refuseThisPair(texts.exists, { from: from.name, to: to.name });
+  if (exists)
+    return refuseThisPair(texts.exists, {
+      from: nameInText(index, from.id),
+      to: nameInText(index, to.id),
+    });
   return acceptPlan({ kind: 'link', link: { kind: 'forwards', from: from.id, to: to.id } });
 }
 
@@ -141,34 +146,43 @@ function planDirectLink(index: TopologyIndex, from: Endpoint, to: ControlPlane):
   return link === undefined || link.to === to.id
     ? planForwardsLink(index, from, to)
     : refuseThisPair(texts.directTaken, {
-        from: from.name,
-        target: index.components.get(link.to)?.name ?? link.to,
+        from: nameInText(index, from.id),
+        target: nameInText(index, link.to),
       });
 }
 
 function planEtcdLink(index: TopologyIndex, from: ControlPlane, to: End): ConnectionPlan {
   const cluster = index.clusters.get(to.id) ?? index.clusterOfMember.get(to.id);
-  if (cluster === undefined) return refuseThisPair(texts.strayMember, { to: to.name });
+  if (cluster === undefined)
+    return refuseThisPair(texts.strayMember, { to: nameInText(index, to.id) });
   if (cluster.placement === 'stacked')
     return refuseThisPair(texts.stacked, { cluster: cluster.name });
   const access = etcdAccessOf(index, from);
-  if (access?.placement === 'stacked') return refuseThisPair(texts.ownMember, { from: from.name });
+  if (access?.placement === 'stacked')
+    return refuseThisPair(texts.ownMember, { from: nameInText(index, from.id) });
   if (access !== undefined && access.cluster.id !== cluster.id) {
-    return refuseThisPair(texts.otherCluster, { from: from.name, cluster: access.cluster.name });
+    return refuseThisPair(texts.otherCluster, {
+      from: nameInText(index, from.id),
+      cluster: access.cluster.name,
+    });
   }
   const targets = new Set((index.linksFrom.get(from.id) ?? []).map((link) => link.to));
   if (targets.has(to.id) || targets.has(cluster.id)) {
-    return refuseThisPair(texts.exists, { from: from.name, to: to.name });
+    return refuseThisPair(texts.exists, {
+      from: nameInText(index, from.id),
+      to: nameInText(index, to.id),
+    });
   }
   return acceptPlan({ kind: 'link', link: { kind: 'stores-in', from: from.id, to: to.id } });
 }
 
 function planJoinVip(
+  index: TopologyIndex,
   endpoint: Extract<Endpoint, { members: string[] }>,
   member: Component,
 ): ConnectionPlan {
   return endpoint.members.includes(member.id)
-    ? refuseThisPair(texts.exists, { from: member.name, to: endpoint.name })
+    ? refuseThisPair(texts.exists, { from: nameInText(index, member.id), to: endpoint.name })
     : acceptPlan({ kind: 'join', endpoint: endpoint.id, members: [member.id] });
 }
 
@@ -180,10 +194,17 @@ function planSharedVip(index: TopologyIndex, a: LoadBalancer, b: LoadBalancer): 
   const ofA = index.vipsOf.get(a.id) ?? [];
   const ofB = index.vipsOf.get(b.id) ?? [];
   if (ofA.some((vip) => ofB.includes(vip))) {
-    return refuseThisPair(texts.exists, { from: a.name, to: b.name });
+    return refuseThisPair(texts.exists, {
+      from: nameInText(index, a.id),
+      to: nameInText(index, b.id),
+    });
   }
   const [held, ...more] = [...ofA, ...ofB];
-  if (more.length > 0) return refuseThisPair(texts.differentVips, { from: a.name, to: b.name });
+  if (more.length > 0)
+    return refuseThisPair(texts.differentVips, {
+      from: nameInText(index, a.id),
+      to: nameInText(index, b.id),
+    });
   if (held !== undefined) {
     const joins = held.members.includes(a.id) ? b.id : a.id;
     return acceptPlan({ kind: 'join', endpoint: held.id, members: [joins] });

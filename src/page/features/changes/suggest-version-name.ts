@@ -1,7 +1,7 @@
 import { describeDiff } from '../../../design/diff/describe-diff.ts';
 import { diffSummary, changeNames } from '../../../design/diff/diff-summary.ts';
 import { diffTopologies } from '../../../design/diff/diff-topologies.ts';
-import { colon, inLanguage, renderMessage, type Language } from '../../../design/model/message.ts';
+import { colon, inLanguage, renderOnPage, type Language } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 
 /** Maximum length, to fit one line of the list. */
@@ -20,8 +20,8 @@ export function suggestVersionName(before: Topology, now: Topology, language: La
   if (only === undefined && diff.drawnElsewhere.length === 0) return '';
   const name =
     only !== undefined && worth.length <= 1
-      ? `${inLanguage(changeNames[only.change], language)}${inLanguage(colon, language)}${renderMessage(only.title, language)}`
-      : renderMessage(
+      ? `${inLanguage(changeNames[only.change], language)}${inLanguage(colon, language)}${renderOnPage(only.title, language)}`
+      : renderOnPage(
           diffSummary(worth, only === undefined ? diff.drawnElsewhere.length : 0),
           language,
         );

@@ -1,3 +1,4 @@
+import { nameInText } from '../../../graph/name-of.ts';
 import type { TopologyIndex } from '../../../graph/topology-index.ts';
 import { answersReadyz } from '../../../model/control-plane/installer.ts';
 import { hasProxy } from '../../../model/load-balancing/load-balancer-settings.ts';
@@ -17,7 +18,7 @@ export function* readyzCheckOffers(index: TopologyIndex): Iterable<Offer> {
   if (blind.length > mostTouched) return;
   yield {
     id: 'health-check',
-    label: message(text, { names: blind.map(({ name }) => name) }),
+    label: message(text, { names: blind.map(({ id }) => nameInText(index, id)) }),
     edit: (draft) => {
       for (const { id } of blind) {
         draft.patch('components', id, { software: 'haproxy', healthCheck: 'readyz' });

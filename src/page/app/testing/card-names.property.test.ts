@@ -1,0 +1,109 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { planGrowLayer, planShrinkLayer } from '../../../design/commands/layers/count-layer.ts';
+import { commandLabel } from '../../../design/commands/labels/describe-command.ts';
+import { checkConnection } from '../../../design/commands/wiring/plan-connection.ts';
+import { describeChanges } from '../../../design/diff/describe-changes.ts';
+import { describeDiff } from '../../../design/diff/describe-diff.ts';
+import { diffTopologies } from '../../../design/diff/diff-topologies.ts';
+import { listChanges } from '../../../design/diff/list-changes.ts';
+import { cardNameOf, sharesHost } from '../../../design/graph/name-of.ts';
+import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { blankTopology } from '../../../design/model/blank-topology.ts';
+import { renderMessage, renderOnPage, type Message } from '../../../design/model/message.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { runToEnd } from '../../../design/model/utils/run-to-end.ts';
+import { simulateSlide } from '../../../picture/slides/simulate-slide.ts';
+import { offeredSlides } from '../../../picture/slides/slides.ts';
+import { arbitraryDesign } from '../../../testing/generators/arbitrary-design.ts';
+import { countCases } from '../../../testing/generators/count-cases.ts';
+import { ordinaryDesign } from '../../../testing/generators/ordinary-design.ts';
+import { computeRecommendations } from '../../platform/jobs/advice.ts';
+import { downtimeCauses, singleFailures, whatIfResults } from '../../platform/jobs/analysis.ts';
+import { assessDesign } from '../../platform/jobs/assess.ts';
+import { safeFixes } from '../../platform/jobs/files.ts';
+
+const designs = fc.oneof(arbitraryDesign, ordinaryDesign);
+
+/** The rules about the names in config files, whose texts must quote the stored name. */
+const storedNameRules = /^naming\/|^etcd\/initial-cluster$/;
+
+/** The outermost messages anywhere in a result. */
+function messagesIn(value: unknown): Message[] {
+  if (typeof value !== 'object' || value === null) return [];
+  if ('rule' in value && storedNameRules.test(String(value.rule))) return [];
+  if ('text' in value && typeof value.text === 'object') return [value as Message];
+  return (value instanceof Map ? [...value.values()] : Object.values(value)).flatMap(messagesIn);
+}
+
+function slideOfLoss(index: TopologyIndex, id: string) {
+  return simulateSlide(index, { id, steps: [{ action: 'fail', targets: [id] }] });
+}
+
+/** What the page says about a design: its jobs, slides, refusals, labels and Changes. */
+function pageResultsOf(topology: Topology) {
+  const index = indexTopology(topology);
+  const roles = topology.components.slice(0, 8);
+  const layer = index.controlPlanes.map(({ id }) => id);
+  const edits = [planGrowLayer(index, layer), planShrinkLayer(index, layer)];
+  const blank = blankTopology();
+  const withoutRoles = { ...blank, hosts: topology.hosts };
+  return [
+    runToEnd(assessDesign({ revision: 0, topology })),
+    runToEnd(computeRecommendations(topology)),
+    runToEnd(singleFailures(topology)),
+    downtimeCauses(topology),
+    whatIfResults(topology),
+    safeFixes(topology),
+    offeredSlides(index).map((slide) => simulateSlide(index, slide)),
+    roles.map(({ id }) => slideOfLoss(index, id)),
+    roles.flatMap((from) => roles.map((to) => checkConnection(topology, from.id, to.id))),
+    edits.map((edit) => edit && commandLabel(topology, edit)),
+    describeChanges(listChanges(withoutRoles, topology), withoutRoles, topology),
+    describeDiff(diffTopologies(topology, blank), topology, blank),
+  ];
+}
+
+it('calls every role as its card does, except in problems about stored names', () => {
+  const count = countCases();
+  const property = fc.property(designs, (generated) => {
+    const components = generated.components.map((each, at) => ({
+      ...each,
+      name: `stored-${7000 + at}`,
+    }));
+    const design = { ...generated, components };
+    const index = indexTopology(design);
+    const hidden = components.filter(({ id, name }) => cardNameOf(index, id) !== name);
+    const hasHiddenName = (text: string): boolean => hidden.some(({ name }) => text.includes(name));
+    const messages = messagesIn(pageResultsOf(design));
+    if (messages.some((each) => hasHiddenName(renderMessage(each, 'en')))) count(generated);
+    expect(messages.map((each) => renderOnPage(each, 'en')).filter(hasHiddenName)).toEqual([]);
+  });
+  fc.assert(property, { numRuns: 20 });
+});
+
+it('never gives a stopped role the headline of its lost host, unless it is alone there', () => {
+  const count = countCases();
+  const property = fc.property(designs, fc.boolean(), (generated, isNamedLikeHost) => {
+    const drawn = indexTopology(generated);
+    const components = generated.components.map((each) =>
+      isNamedLikeHost ? { ...each, name: cardNameOf(drawn, each.id) } : each,
+    );
+    const index = indexTopology({ ...generated, components });
+    for (const { id, host } of components.slice(0, 8)) {
+      const [role, whole] = [slideOfLoss(index, id), slideOfLoss(index, host)];
+      if (!sharesHost(index, id)) {
+        // The role is all that the host runs, so the same words are true of both.
+        expect([role.result, role.tone]).toEqual([whole.result, whole.tone]);
+        continue;
+      }
+      count(generated);
+      for (const render of [renderOnPage, renderMessage]) {
+        for (const language of ['en', 'zh'] as const)
+          expect(render(role.lost!, language)).not.toBe(render(whole.lost!, language));
+        expect(render(role.lost!, 'en')).not.toMatch(/^(?:load balancer|worker) on/);
+      }
+    }
+  });
+  fc.assert(property, { numRuns: 40 });
+});
