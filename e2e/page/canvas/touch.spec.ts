@@ -123,6 +123,10 @@ test('a link opens read only, answers taps, and is saved only as a copy', async 
   await host.tap();
   await expect(simulation.sentence).toHaveText(/^lb-1 is lost/);
   await simulation.answer.getByRole('button', namedBy('simulation:done')).tap();
+  const role = (await canvas.shape('control-plane', 'master-1').boundingBox())!;
+  await page.touchscreen.tap(role.x + role.width / 2, role.y + role.height / 2);
+  await expect(simulation.sentence).toHaveText('master-1 is lost.');
+  await simulation.answer.getByRole('button', namedBy('simulation:done')).tap();
 
   await page.keyboard.press('Control+a');
   await page.keyboard.press('Delete');

@@ -30,7 +30,11 @@ test('a proxy on each node replaces the load balancers, and only its own node fa
   await designer.openPanel('files');
 
   await simulation.begin();
-  await simulation.choose(canvas.shape('worker', 'worker-1'), failProxy);
+  await simulation.choose(
+    canvas.shape('worker', 'worker-1'),
+    'canvas:simulation.programs',
+    failProxy,
+  );
   await expect(simulation.answer).toHaveAttribute('data-api', 'available');
   await expect(canvas.shape('worker', 'worker-1')).toHaveAccessibleName(
     partOfLabel('canvas:simulation.why.processes', { about: 'proxy' }),

@@ -5,6 +5,8 @@ import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import type { Message } from '../../../src/design/model/message.ts';
 import { stackedThreeZones } from '../../../src/design/model/templates/stacked-3-zones.ts';
 import type { ScenarioStep } from '../../../src/design/model/topology.ts';
+import { writeDocument } from '../../../src/design/persistence/write-document.ts';
+import { topology } from '../../../src/testing/topology-builder.ts';
 import { describeScenarioStep } from '../../../src/page/store/describe-step.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy, partOfLabel, type Data, type KeyIn } from '../../support/labels.ts';
@@ -82,6 +84,51 @@ test('one click asks what happens without a zone, another one adds a master', as
   await simulation.leave();
 });
 
+test('every point of a card fails its host, and its menu stops one role', async ({
+  unopened: designer,
+}) => {
+  const { canvas, simulation, page } = designer;
+  const host = canvas.shape('host', 'master-1');
+  await simulation.begin();
+  await expect(simulation.answer).toContainText(label('simulation:single'));
+  for (const share of [0.1, 0.3, 0.5, 0.7, 0.9]) {
+    await host.hover({ position: { x: 14, y: 5 } });
+    const { x, y, width, height } = (await host.boundingBox())!;
+    await page.mouse.click(x + width / 2, y + height * share);
+    await expect(simulation.sentence).toHaveText('master-1 is lost.');
+    await page.keyboard.press('Control+z');
+    await expect(simulation.headline).toHaveText(label('simulation:begin'));
+  }
+
+  await simulation.choose(host);
+  await expect(page.getByRole('menuitem', { name: /^Fail/ })).toHaveText([
+    'Fail host master-1',
+    'Fail API server on master-1',
+    'Fail etcd member on master-1',
+  ]);
+  await page.getByRole('menuitem', { name: 'Fail etcd member on master-1' }).click();
+  await expect(simulation.sentence).toHaveText('etcd member on master-1 is lost.');
+  await simulation.answer.getByRole('button', namedBy('simulation:present')).click();
+  await expect(page.getByTestId(testIds.presentation)).toContainText(
+    'etcd member on master-1 is lost.',
+  );
+});
+
+test('one chip fails the hypervisor whose loss is worst', async ({ unopened: designer }) => {
+  const design = topology('virtual')
+    .domain('hypervisor', 'esx-1')
+    .domain('hypervisor', 'esx-2')
+    .stacked(3, { in: ['esx-1', 'esx-2', 'esx-2'] })
+    .kubeVip('10.0.0.100')
+    .build();
+  await designer.openFiles({ name: 'virtual.json', content: writeDocument(design) });
+  await expect(designer.designName).toHaveText('virtual');
+  await designer.simulation.begin();
+  await designer.simulation.ask('One hypervisor');
+  await expect(designer.simulation.sentence).toHaveText('esx-2 is lost.');
+  await expect(designer.simulation.headline).toHaveText('The API stops');
+});
+
 test('the command palette answers “fail …”, and the answer becomes a slide', async ({
   unopened: designer,
 }) => {
@@ -131,13 +178,18 @@ test('zones are isolated until they are reconnected, and processes and links fai
     const balancer = canvas.shape('load-balancer', 'lb-1');
     const failsLink = told('fail', linkOf('lb-1', 'master-1'));
     await simulation.begin();
-    await simulation.choose(balancer, told('fail', partId('lb-1', 'keepalived')));
+    await simulation.choose(
+      balancer,
+      'canvas:simulation.programs',
+      told('fail', partId('lb-1', 'keepalived')),
+    );
     await expect(balancer).toHaveAccessibleName(state('why.processes', { about: 'keepalived' }));
     await expect(canvas.shape('load-balancer', 'lb-2')).toHaveAccessibleName(
       state('holds', { names: 'api-vip' }),
     );
     await simulation.choose(
       canvas.shape('control-plane', 'master-1'),
+      'canvas:simulation.programs',
       told('fail', partId('master-1', 'kube-scheduler')),
     );
     await expect(canvas.shape('control-plane', 'master-1')).toHaveAccessibleName(
@@ -227,17 +279,26 @@ test('a scenario is saved, survives a reload, is renamed, opened and deleted', a
 test('a simulation works by keyboard alone', async ({ unopened: designer }) => {
   const { canvas, simulation, page } = designer;
   await page.keyboard.press('Shift+W');
+  const host = canvas.shape('host', 'master-1');
   const master = canvas.shape('control-plane', 'master-1');
   await master.focus();
   await page.keyboard.press('x');
-  await expect(master).toHaveAccessibleName(state('why.failed'));
+  await expect(host).toHaveAccessibleName(state('why.failed'));
   await expect(master).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(master).not.toHaveAccessibleName(state('why.failed'));
+  await expect(host).not.toHaveAccessibleName(state('why.failed'));
   await page.keyboard.press('Space');
-  await expect(master).toHaveAccessibleName(state('why.failed'));
+  await expect(host).toHaveAccessibleName(state('why.failed'));
   await page.keyboard.press('Control+z');
-  await expect(master).not.toHaveAccessibleName(state('why.failed'));
+  await expect(host).not.toHaveAccessibleName(state('why.failed'));
+
+  await page.keyboard.press('Shift+F10');
+  await expect(page.getByRole('menuitem', { name: 'Fail host master-1' })).toBeFocused();
+  await page.getByRole('menuitem', { name: 'Fail API server on master-1' }).press('Enter');
+  await expect(simulation.sentence).toHaveText('API server on master-1 is lost.');
+  await expect(master).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(simulation.headline).toHaveText(label('simulation:begin'));
 
   const zone = canvas.shape('zone', 'zone-c');
   await zone.focus();

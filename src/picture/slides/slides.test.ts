@@ -80,6 +80,23 @@ describe('the default slides', () => {
   });
 });
 
+describe('a design with hypervisors', () => {
+  it.each([
+    [['a', 'b', 'c'], 'a is lost: the API keeps working'],
+    [['a', 'b', 'b'], 'b is lost: the API stops'],
+    [['a', 'a', 'a'], 'a is lost: the API stops'],
+  ])('has one slide of the worst one, with masters on %j', (used, title) => {
+    const builder = topology();
+    for (const name of ['a', 'b', 'c']) builder.domain('hypervisor', name);
+    const index = indexTopology(
+      builder.stacked(3, { in: used }).loadBalancers(2, { in: used }).vip('10.0.0.100').build(),
+    );
+    expect(titles(offeredSlides(index), index).filter((each) => /^[abc] /.test(each))).toEqual([
+      title,
+    ]);
+  });
+});
+
 describe('the chosen slides', () => {
   it('keep their order, without deleted ones and duplicates', () => {
     const slides = offeredSlides(indexTopology(design()));
@@ -101,6 +118,13 @@ describe('the chosen slides', () => {
 });
 
 describe('simulateSlide', () => {
+  it('stops only the role that a saved scenario names, and says so', () => {
+    const steps: Slide['steps'] = [{ action: 'fail', targets: ['m1'] }];
+    const { scenario, lost } = simulateSlide(indexTopology(design()), { id: 'saved', steps });
+    expect(scenario.failed).toEqual(['m1']);
+    expect(lost && renderMessage(lost, 'en')).toBe('API server on master-1 is lost.');
+  });
+
   it('shows what clients get, what moves, and how long it takes', () => {
     const index = indexTopology(design());
     const slide = offeredSlides(index).find(({ id }) => id === 'suggested:holder')!;

@@ -16,7 +16,7 @@ const noFailure: Localized = {
 export interface Simulating {
   /** Handles a click on a shape or link: fails or restores it. */
   readonly press: (id: string) => void;
-  /** Enter, Space and X do the same on a focused shape. */
+  /** Enter, Space and X do the same on a focused shape. Shift+F10 opens its menu. */
   readonly onKeys: (event: KeyboardEvent) => void;
 }
 
@@ -43,6 +43,13 @@ export function useSimulate({ index, layout }: Scene): Simulating {
     (event: KeyboardEvent) => {
       const id = focusedShapeId(event.target);
       if (id === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+      if (event.shiftKey && event.key === 'F10') {
+        // Sends `contextmenu` itself, because browsers on macOS have no key for it.
+        event.preventDefault();
+        const { left, top } = (event.target as Element).getBoundingClientRect();
+        const place = { bubbles: true, cancelable: true, clientX: left + 16, clientY: top + 16 };
+        event.target.dispatchEvent(new PointerEvent('contextmenu', place));
+      }
       if (!['Enter', ' ', 'x', 'X', 'Escape'].includes(event.key)) return;
       // Stops the event. React Flow would pan on Space, select on Enter, and deselect on Escape
       // before the page can decide what Escape closes.
