@@ -128,6 +128,14 @@ test('a link opens read only, answers taps, and is saved only as a copy', async 
   await expect(simulation.sentence).toHaveText('master-1 is lost.');
   await simulation.answer.getByRole('button', namedBy('simulation:done')).tap();
 
+  await dock.getByRole('button', namedBy('app:dock.whatIf')).tap();
+  await expect(simulation.strip).toContainText(label('simulation:single'));
+  const program = page.getByRole('menuitem', { name: 'Fail keepalived on lb-1' });
+  await new Fingers(page).pressUntil(await headOf(host), program);
+  await program.tap();
+  await expect(simulation.sentence).toHaveText('keepalived on lb-1 is lost.');
+  await simulation.answer.getByRole('button', namedBy('simulation:done')).tap();
+
   await page.keyboard.press('Control+a');
   await page.keyboard.press('Delete');
   await expect(host).toBeVisible();

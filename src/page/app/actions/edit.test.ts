@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { renderMessage, verbatim } from '../../../design/model/message.ts';
+import { renderOnPage, verbatim } from '../../../design/model/message.ts';
 import { whyDisabled } from '../../platform/react/actions.tsx';
 import { createDocumentStore } from '../../store/document-store.ts';
 import { createPreferencesStore } from '../../store/preferences-store.ts';
@@ -66,11 +66,11 @@ describe('a simulation', () => {
     expect(whyDisabled(edit['delete-selection'], workspace)).toBe(reasons.simulating);
 
     const stepOf = ({ labelData }: typeof edit.undo): string =>
-      renderMessage(verbatim(labelData(workspace).step), 'en');
-    expect(stepOf(edit.undo)).toBe('Fail master first');
+      renderOnPage(verbatim(labelData(workspace).step), 'en');
+    expect(stepOf(edit.undo)).toBe('Fail API server on first');
     await edit.undo.run(workspace);
     expect(simulationIn(session.getState())?.cursor).toBe(0);
-    expect(stepOf(edit.redo)).toBe('Fail master first');
+    expect(stepOf(edit.redo)).toBe('Fail API server on first');
     await edit.redo.run(workspace);
     expect(simulationIn(session.getState())?.cursor).toBe(1);
     expect(document.getState().history.past).toHaveLength(1);

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { planGrowLayer, planShrinkLayer } from '../../../design/commands/layers/count-layer.ts';
 import { commandLabel } from '../../../design/commands/labels/describe-command.ts';
 import { checkConnection } from '../../../design/commands/wiring/plan-connection.ts';
@@ -18,10 +18,23 @@ import { offeredSlides } from '../../../picture/slides/slides.ts';
 import { arbitraryDesign } from '../../../testing/generators/arbitrary-design.ts';
 import { countCases } from '../../../testing/generators/count-cases.ts';
 import { ordinaryDesign } from '../../../testing/generators/ordinary-design.ts';
+import { collectedRuleTests } from '../../../testing/verdict/rule-cases.ts';
+import { rules } from '../../../verdict/diagnostics/registry.ts';
+import { checkDesign } from '../../../verdict/diagnostics/run.ts';
+import { judge } from '../../../verdict/judge/judge.ts';
 import { computeRecommendations } from '../../platform/jobs/advice.ts';
 import { downtimeCauses, singleFailures, whatIfResults } from '../../platform/jobs/analysis.ts';
 import { assessDesign } from '../../platform/jobs/assess.ts';
+import { withDiagnosticTexts } from '../../platform/jobs/diagnostic-texts.ts';
 import { safeFixes } from '../../platform/jobs/files.ts';
+
+// With this mock, importing the tests of the rules collects their designs and runs nothing.
+vi.mock(
+  '../../../testing/verdict/rule-tester.ts',
+  () => import('../../../testing/verdict/rule-cases.ts'),
+);
+
+import.meta.glob('../../../verdict/diagnostics/rules/*/*.test.ts', { eager: true });
 
 const designs = fc.oneof(arbitraryDesign, ordinaryDesign);
 
@@ -64,22 +77,40 @@ function pageResultsOf(topology: Topology) {
   ];
 }
 
+/** Renames all roles, and returns the texts of `resultsOf` that have such a name, off and on the page. */
+function textsWithStoredNames(given: Topology, resultsOf: (design: Topology) => unknown) {
+  const components = given.components.map((each, at) => ({ ...each, name: `stored-${7000 + at}` }));
+  const design = { ...given, components };
+  const index = indexTopology(design);
+  const hidden = components.filter(({ id, name }) => cardNameOf(index, id) !== name);
+  const messages = messagesIn(resultsOf(design));
+  const [offPage, onPage] = [renderMessage, renderOnPage].map((render) =>
+    messages
+      .map((each) => render(each, 'en'))
+      .filter((text) => hidden.some(({ name }) => text.includes(name))),
+  );
+  return { offPage: offPage!, onPage: onPage! };
+}
+
 it('calls every role as its card does, except in problems about stored names', () => {
   const count = countCases();
-  const property = fc.property(designs, (generated) => {
-    const components = generated.components.map((each, at) => ({
-      ...each,
-      name: `stored-${7000 + at}`,
-    }));
-    const design = { ...generated, components };
-    const index = indexTopology(design);
-    const hidden = components.filter(({ id, name }) => cardNameOf(index, id) !== name);
-    const hasHiddenName = (text: string): boolean => hidden.some(({ name }) => text.includes(name));
-    const messages = messagesIn(pageResultsOf(design));
-    if (messages.some((each) => hasHiddenName(renderMessage(each, 'en')))) count(generated);
-    expect(messages.map((each) => renderOnPage(each, 'en')).filter(hasHiddenName)).toEqual([]);
+  const property = fc.property(designs, (design) => {
+    const { offPage, onPage } = textsWithStoredNames(design, pageResultsOf);
+    if (offPage.length > 0) count(design);
+    expect(onPage).toEqual([]);
   });
   fc.assert(property, { numRuns: 20 });
+});
+
+it('does so for the examples of every rule', () => {
+  const problemsOf = (design: Topology) => {
+    const index = indexTopology(design);
+    return [checkDesign(index, {}).diagnostics.map(withDiagnosticTexts), judge(index)];
+  };
+  const examples = collectedRuleTests(rules).flatMap(({ invalid }) => invalid);
+  const texts = examples.map(({ topology }) => textsWithStoredNames(topology, problemsOf));
+  expect(texts.flatMap(({ offPage }) => offPage)).not.toEqual([]);
+  expect(texts.flatMap(({ onPage }) => onPage)).toEqual([]);
 });
 
 it('never gives a stopped role the headline of its lost host, unless it is alone there', () => {
