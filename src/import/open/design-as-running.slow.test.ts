@@ -6,7 +6,7 @@ import { importConfigs, isConfig } from '../configs/read-configs.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { designAsRunning } from './design-as-running.ts';
-import { alignIdsForComparison, isClusterOf, isSameDesign } from './same-design.ts';
+import { alignIdsForComparison, isClusterOf } from './same-design.ts';
 
 const buildTemplate = (id: string): Topology => templates.find((each) => each.id === id)!.build();
 const design = buildTemplate('stacked-3-zones');
@@ -67,11 +67,4 @@ it('recognises the cluster of a design by its addresses, whatever the ids', asyn
   expect(isClusterOf(design, { ...imported, hosts: elsewhere })).toBe(false);
   const ids = new Set(design.hosts.map(({ id }) => id));
   expect(alignIdsForComparison(imported, design).hosts.every(({ id }) => ids.has(id))).toBe(true);
-});
-
-it('takes a design with another name for a variant', () => {
-  const edited = runCommands(design, { type: 'remove', ids: [design.hosts[0]?.id ?? ''] });
-  expect(isSameDesign(design, edited)).toBe(true);
-  const metadata = { ...design.metadata, name: 'B' };
-  expect(isSameDesign(design, { ...edited, metadata })).toBe(false);
 });

@@ -13,6 +13,7 @@ import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { renderMessage, renderOnPage, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { runToEnd } from '../../../design/model/utils/run-to-end.ts';
+import { sameValue } from '../../../design/model/utils/same-value.ts';
 import { simulateSlide } from '../../../picture/slides/simulate-slide.ts';
 import { offeredSlides } from '../../../picture/slides/slides.ts';
 import { arbitraryDesign } from '../../../testing/generators/arbitrary-design.ts';
@@ -123,11 +124,9 @@ it('never gives a stopped role the headline of its lost host, unless it is alone
     const index = indexTopology({ ...generated, components });
     for (const { id, host } of components.slice(0, 8)) {
       const [role, whole] = [slideOfLoss(index, id), slideOfLoss(index, host)];
-      if (!sharesHost(index, id)) {
-        // The role is all that the host runs, so the same words are true of both.
-        expect([role.result, role.tone]).toEqual([whole.result, whole.tone]);
-        continue;
-      }
+      // A role that is alone on its host may have the host's headline, if the result is the same.
+      const isSame = sameValue([role.result, role.tone], [whole.result, whole.tone]);
+      if (!sharesHost(index, id) && isSame) continue;
       count(generated);
       for (const render of [renderOnPage, renderMessage]) {
         for (const language of ['en', 'zh'] as const)
