@@ -1,4 +1,5 @@
-import { nameInLabel } from '../graph/name-of.ts';
+import { nameWithRole } from '../graph/name-of.ts';
+import { indexTopology } from '../graph/topology-index.ts';
 import { localizedTexts, message, verbatim, type Message } from '../model/message.ts';
 import type { Topology } from '../model/topology.ts';
 import { DiffDescriber, elementKindLabel, type ValueChange } from './describe-diff.ts';
@@ -31,6 +32,7 @@ export function describeChanges(
   after: Topology,
 ): readonly DescribedChange[] {
   const describer = new DiffDescriber(before, after);
+  const [was, is] = [indexTopology(before), indexTopology(after)];
   return changes.map((change): DescribedChange => {
     const plain = { key: change.key, id: null, event: null, values: [] };
     if (change.of === 'layout') {
@@ -59,7 +61,7 @@ export function describeChanges(
       id: first.id,
       name:
         typeof name === 'string' && name
-          ? verbatim(nameInLabel(design, first.id))
+          ? verbatim(nameWithRole(first.after === null ? was : is, first.id))
           : describer.describeElement(first).title,
       event: addedOrRemovedLabel(first, others, design),
       values: describer.valueChanges(first),

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { blankTopology } from '../../design/model/blank-topology.ts';
+import type { Cluster } from '../../design/model/topology.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
 import { createDocumentStore } from './document-store.ts';
@@ -66,4 +68,24 @@ describe('createDocumentStore', () => {
     other.getState().recall(emptyTopology('other'), history);
     expect(other.getState().history.past).toHaveLength(1);
   });
+});
+
+it('gives a switch in another tab its own undo step', () => {
+  const start = blankTopology();
+  const withSettings = (settings: Partial<Cluster>) => ({
+    ...start,
+    cluster: { ...start.cluster, ...settings },
+  });
+  const [named, switched] = [
+    withSettings({ clusterName: 'a' }),
+    withSettings({ clusterName: 'a', installer: 'k3s' }),
+  ];
+  const store = createDocumentStore('design', start);
+  for (const each of [named, switched, withSettings({ installer: 'k3s' })])
+    store.getState().follow(each);
+  expect(store.getState().history.past.map((step) => step.topology)).toEqual([
+    start,
+    named,
+    switched,
+  ]);
 });

@@ -1,5 +1,4 @@
-import { hasOtherOption } from '../../../verdict/advice/switches/choosers.ts';
-import { topologyIndex } from '../../platform/react/workspace.tsx';
+import { isSwitchStep } from '../../../verdict/advice/switches/choosers.ts';
 import { loadUndoSteps, saveUndoSteps } from '../../platform/storage/history-storage.ts';
 import { storedTextOf } from '../../platform/storage/stored-design.ts';
 import type { DocumentState, DocumentStore } from '../../store/document-store.ts';
@@ -10,7 +9,7 @@ const pause = 1_000;
 /**
  * Keeps the undo steps of each design, so that they are there when it is opened again. The first
  * step after a pause is stored at once, because a closing tab may store nothing. So is a switch to
- * another option: steps that are not stored become one, and switching back would undo all of them.
+ * another option, because the steps that are not stored become one.
  */
 export function persistUndoHistory(document: DocumentStore): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -39,7 +38,7 @@ export function persistUndoHistory(document: DocumentStore): void {
       const isFirst = performance.now() - edited > pause;
       edited = performance.now();
       timer = setTimeout(save, isFirst ? 0 : pause);
-      if (hasOtherOption(topologyIndex(previous.topology), topologyIndex(state.topology))) save();
+      if (isSwitchStep(previous.topology, state.topology)) save();
     }
   });
   const saveOnLeave = (): void => save();
