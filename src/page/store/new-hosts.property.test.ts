@@ -115,16 +115,17 @@ function hostsAddedBy(
   }));
 }
 
-it('gives no new host the code of another zone, and marks each name that is not neutral', () => {
+it('gives each new host a neutral name, or a suggested one with the code of its own zone', () => {
   const reached = countCases();
   fc.assert(
     fc.property(designs, steps, ({ design, codes }, edits) => {
       for (const { host, after, zone } of hostsAddedBy(design, edits)) {
         if (isNeutralName(host.name)) continue;
         const claimed = codes.filter((code) =>
-          new RegExp(`(^|[-.])${code}(01|02|[-.]|$)`).test(host.name),
+          new RegExp(`(^|[-.])${code}(\\d\\d|[-.]|$)`).test(host.name),
         );
-        expect([host.name, ...claimed.filter((code) => code !== codes[zone])]).toEqual([host.name]);
+        // A zone that a repair has added has no code.
+        expect([host.name, ...claimed]).toEqual([host.name, ...codes.slice(zone, zone + 1)]);
         expect(hasSuggestedName(after, host)).toBe(true);
         reached(design);
       }

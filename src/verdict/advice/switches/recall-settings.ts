@@ -2,6 +2,7 @@
 import { adaptToInstaller } from '../../../design/commands/after-edit/adapt-to-installer.ts';
 import type { DesignDraft } from '../../../design/commands/draft.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { verbatim } from '../../../design/model/message.ts';
 import { ipFamily } from '../../../design/model/network/ip.ts';
 import { isExampleName } from '../../../design/model/provenance/example-values.ts';
 import type { Cluster, Topology } from '../../../design/model/topology.ts';
@@ -40,6 +41,12 @@ export const adaptedDesign = ({ left: { topology } }: Departure, now: TopologyIn
 
 export function recallSettings(draft: DesignDraft, departure: Departure, chooser: Chooser): void {
   const earlier = adaptedDesign(departure, draft.index);
+  // A stored `provider` can differ from the environment, but a patch of one would change the other.
+  const outsideOf = ({ topology }: TopologyIndex) => [topology.endpoints, topology.failureDomains];
+  if (chooser === 'environment' && !isEdited(departure, outsideOf)) {
+    const topology = { ...draft.index.topology, endpoints: earlier.endpoints };
+    draft.run({ type: 'restore-version', topology, label: verbatim('') });
+  }
   const patchesFor = (ownerIn: (design: Topology) => Fields | undefined): Fields[] => {
     const [old, now] = [ownerIn(earlier), ownerIn(draft.index.topology)];
     // Setting an equal value would answer an open question.
