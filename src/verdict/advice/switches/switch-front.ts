@@ -7,12 +7,17 @@ import { removeWithHosts } from '../../../design/commands/layers/shrink.ts';
 import { freeAddressInSharedSubnet } from '../../../design/commands/parts/proposed-addresses.ts';
 import { nextVrrpPriority } from '../../../design/commands/wiring/add-load-balancer.ts';
 import { hostsOf } from '../../../design/graph/domains.ts';
+import { apiEndpointOf, apiNameOf } from '../../../design/graph/endpoint-target.ts';
 import { vipEndpoints } from '../../../design/graph/load-balancing.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { vipHostsOutsideSubnet } from '../../../design/graph/vip-subnets.ts';
 import type { Cloud } from '../../../design/model/network/environment.ts';
-import { hasNoRealAddress } from '../../../design/model/provenance/example-values.ts';
+import {
+  hasNoRealAddress,
+  isExampleName,
+} from '../../../design/model/provenance/example-values.ts';
 import { hasDevices } from '../../../design/model/schema/endpoint-traits.ts';
+import { dnsName } from '../../../design/site/api-endpoint.ts';
 import { applyLoadBalancingChoice } from '../choose-front.ts';
 
 export interface FrontVariant {
@@ -49,6 +54,19 @@ export function switchFront(
   if (wasOnMasters !== areBalancersOnMasters(draft.index)) keepBalancerSettings(draft, before);
   if (front === 'onMasters' && !wasOnMasters) suggestVipForMasters(draft);
   keepDeviceLocations(draft, before);
+  if (only === undefined) keepOwnDnsName(draft, before);
+}
+
+/** The names that AWS, Azure, Alibaba Cloud and Tencent Cloud give a load balancer. */
+const providersName = /\.(?:amazonaws\.com(?:\.cn)?|azure\.com|aliyunc\w+\.com|tencentclb\.\w+)$/;
+
+/** Keeps the company's name that was typed as a cloud load balancer's address, as the API's name. */
+function keepOwnDnsName(draft: DesignDraft, before: TopologyIndex): void {
+  const [old, now] = [before, draft.index].map(apiEndpointOf);
+  const endpoint = old?.kind === 'cloud-lb' && apiNameOf(before) === '' && dnsName(old.address);
+  if (!endpoint || isExampleName(endpoint) || providersName.test(endpoint)) return;
+  if (now?.['address'] !== old.address)
+    draft.run({ type: 'update-settings', part: 'cluster', patch: { endpoint } });
 }
 
 /** Adds before it removes, so that no id is used again, which a preview would show as a change. */
