@@ -11,7 +11,7 @@ import { indexTopology } from '../../graph/topology-index.ts';
 import { isExample } from '../../model/provenance/example-values.ts';
 import { renderMessage } from '../../model/message.ts';
 import { templateById, templates } from '../../model/templates/registry.ts';
-import type { FailureDomainKind, Topology } from '../../model/topology.ts';
+import type { FailureDomainKind, Host, Topology } from '../../model/topology.ts';
 import { tryPlan } from '../definition.ts';
 import { addressRows } from './follow-addresses.ts';
 import { planHostMove } from './typed-address.ts';
@@ -191,4 +191,18 @@ describe('a typed network', () => {
     const { refusal } = tryPlan(() => withNetwork(template(), '10.6.1.0/29'));
     expect(refusal && renderMessage(refusal, 'en')).toContain('too few free addresses');
   });
+});
+
+it('leaves the suggestions of other roles when a role gets a further address', () => {
+  const design = typed(template(), '2=10.50.9.21');
+  const [{ id }] = design.hosts as [Host];
+  const patch = { addresses: ['10.50.9.5'] };
+  const suggested = runCommands(design, {
+    type: 'update-element',
+    collection: 'hosts',
+    id,
+    patch,
+    example: true,
+  });
+  expect(typed(suggested, '3=10.50.9.42').hosts[0]!.addresses).toEqual(['10.50.9.5']);
 });

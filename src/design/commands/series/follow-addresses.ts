@@ -187,9 +187,20 @@ export function followingAddresses(
     address: vip.address,
     holders: new Set(vipHostsOf(facts, vip).map(({ id }) => id)),
   }));
+  // A further address of a role in its network says nothing new about the other roles.
+  const [address = ''] = rows.find(({ id }) => id === typed)?.real ?? [];
+  const network = subnetOf(facts, address)?.cidr ?? '';
+  const hasTypedRole = ({ id }: AddressRow): boolean =>
+    index.hosts.has(id) &&
+    index.hosts.has(typed ?? '') &&
+    layerRank(index, id) === layerRank(index, typed ?? '');
+  const isInNetwork = (each: string): boolean => each !== address && cidrContains(network, each);
+  const isFurther = rows.some((row) => hasTypedRole(row) && row.real.some(isInNetwork));
   const networkOf = (row: AddressRow, family: IpFamily): string | null | undefined => {
     const { host } = row;
     if (host === undefined) return undefined;
+    if (isFurther && !hasTypedRole(row) && isInNetwork(inFamily(row.addresses, family) ?? ''))
+      return undefined;
     const place = host.failureDomain;
     // Only the holder of a VIP can have a real address here.
     const own = networkAt(facts.hosts.get(host.id)?.addresses, family);
