@@ -25,7 +25,9 @@ describeWith(['namespaces'], 'join.sh', () => {
   let unpacked: Unpacked;
   let overlay = '';
   beforeAll(() => {
-    unpacked = unpackBundle(topology().stacked(2).kubeVip('10.0.0.9').build());
+    unpacked = unpackBundle(
+      topology().stacked(2).kubeVip('10.0.0.9').cluster({ auditLog: true }).build(),
+    );
     const at = unpacked.hosts.find(({ name }) => name === 'master-2');
     if (at !== undefined) overlay = unpacked.root(at);
   });
@@ -83,6 +85,23 @@ cat /run/shown; echo "$status"; ls /etc/kubernetes/manifests
 `);
     expect(stdout).toBe(`${line}\n${code}\n${pods}`);
   });
+
+  it.each([
+    ['Quorate’s first policy', ':', 'peer'],
+    ['the same of another export', "sed -i '1s/$/ 2/' $policy", 'peer'],
+    ['none', 'rm $policy', 'peer'],
+    ['its own', 'echo own >$policy', 'own'],
+  ])(
+    'gives the peer’s audit policy only to a master without its own: %s',
+    async (_, edit, kept) => {
+      const { stdout } = await onMaster(`
+policy=/etc/kubernetes/audit-policy.yaml; test -s $policy; ${edit}; touch /run/go
+{ values; echo "audit_policy=$(echo peer | base64)."; } | /etc/kubernetes/kubeadm/join.sh >/dev/null
+cat $policy
+`);
+      expect(stdout).toBe(`${kept}\n`);
+    },
+  );
 
   it('stops kubeadm if it is stopped itself', async () => {
     const { stdout } = await onMaster(`

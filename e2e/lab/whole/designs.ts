@@ -136,6 +136,12 @@ export function withSecondMaster(): Topology {
   return { ...topology, checks: { ...topology.checks, waivers } };
 }
 
+/** The start of the play `own-policy`. */
+function audited(): Topology {
+  const topology = withGoaway(withoutWorkers());
+  return { ...topology, cluster: { ...topology.cluster, auditLog: true, encryptSecrets: true } };
+}
+
 function bank(): Topology {
   const topology = behind(
     {
@@ -189,6 +195,7 @@ export const wholeDesigns: ReadonlyMap<string, () => Topology> = new Map([
   ['named-zones', namedZones],
   ['pair-begun', withoutWorkers],
   ['handwritten', () => withGoaway(withoutWorkers())],
+  ['audited', audited],
   ['dns-name', () => behind({ kind: 'dns', id: 'name', name: 'api-name', port: 6443 }, /^lb-/)],
   ['pair-moved', pairMoved],
   ['one-balancer', oneBalancer],

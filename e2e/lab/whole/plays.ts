@@ -13,6 +13,7 @@ import { bootBareHost, computerOf } from './company.ts';
 import { PlayFailure, type WholePlay, type WholeStage } from './stage.ts';
 import { measureClientWaits } from './client-waits.ts';
 import { setupPlays } from './setup-plays.ts';
+import { ownPolicyPlays } from './plan-plays.ts';
 import { readmePlays } from './readme-plays.ts';
 import { editedManifestPlays } from './edited-manifests.ts';
 
@@ -20,6 +21,7 @@ const plays = {
   collect: collectPlays,
   handwritten: handwrittenPlays,
   'edited-manifests': editedManifestPlays,
+  'own-policy': ownPolicyPlays,
   ...setupPlays,
   ...zonePlays,
   ...readmePlays,

@@ -40,6 +40,7 @@ export const everyWholeRun: readonly WholeRun[] = [
     plays: ['table', 'second-copy', 'first-plan'],
   },
   { design: 'handwritten', plans: [], plays: ['handwritten'] },
+  { design: 'audited', plans: [], plays: ['own-policy', 'secrets-key'] },
   { design: 'dns-name', plans: [], plays: ['client-waits'] },
   { design: 'pair', plans: ['external-etcd'], plays: ['power-cut', 'replace-load-balancer'] },
   { design: 'one-master', plans: ['pair', 'pair-moved'], plays: ['after-plan'] },

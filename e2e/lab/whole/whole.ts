@@ -1,5 +1,5 @@
 /** `npm run lab -- --whole`: installs, changes and breaks whole clusters with the exported scripts. */
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { printMarkdown } from '../../../src/report/blocks/print-markdown.ts';
 import { printTerminal } from '../../../src/report/blocks/print-terminal.ts';
@@ -14,7 +14,8 @@ import { WholeHosts } from './hosts.ts';
 import { faultsOfWrites, outcomeBlocks, type PlayOutcome } from './outcome.ts';
 import { playsNamed } from './plays.ts';
 import { installFromReadme } from './readme-install.ts';
-import { exportPlan, runStepScript } from './scripts.ts';
+import { planPlay } from './plan-plays.ts';
+import { runStepScript } from './scripts.ts';
 import { WholeStage, type WholePlay } from './stage.ts';
 import { whileWriting } from './writer.ts';
 
@@ -131,7 +132,7 @@ async function playAll(
     writeFiles(operatorFolder(stage.hosts, design.name).outside, design.files);
     if (at > reached) {
       const installation = readme ? installFromReadme(stage, readme) : install(stage, straight);
-      const play = at === 0 ? installation : change(stage, design, straight);
+      const play = at === 0 ? installation : planPlay(stage, design, straight);
       if (!(await played(play))) return outcomes;
       writeFileSync(mark, String(at));
     }
@@ -155,26 +156,4 @@ function install(stage: WholeStage, straight: boolean): WholePlay {
     });
   };
   return { title: `setup.sh of ${design.name}`, run, startsEmpty: true };
-}
-
-/** The operator keeps the authority of external etcd, and takes it to each new folder. */
-function handOverKeys(hosts: WholeHosts, from: string, to: string): void {
-  const keysIn = (folder: string) => path.join(operatorFolder(hosts, folder).outside, 'pki/out');
-  if (existsSync(keysIn(from))) cpSync(keysIn(from), keysIn(to), { recursive: true, force: false });
-}
-
-function change(stage: WholeStage, target: LabDesign, straight: boolean): WholePlay {
-  const { design, hosts } = stage;
-  const run = async (): Promise<void> => {
-    const folder = exportPlan(stage, target);
-    handOverKeys(hosts, design.name, folder);
-    await bootMissing(hosts, target);
-    await runStepScript(stage, { folder, script: 'change.sh', target, straight });
-    handOverKeys(hosts, folder, target.name);
-    stage.design = target;
-    // The cluster must not need the hosts that have left it.
-    const staying = new Set(target.site.hosts.map(({ name }) => name));
-    for (const { name } of design.site.hosts) if (!staying.has(name)) await hosts.cut(name);
-  };
-  return { title: `Plan from ${design.name} to ${target.name}`, run };
 }

@@ -1,7 +1,9 @@
 import { distributionTag } from '../../design/model/releases/installers.ts';
+import { auditPolicyFile } from '../../design/site/api-server-settings.ts';
 import { usesHttpProxy } from '../../design/site/proxy.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { sh } from '../../format/shell.ts';
+import { unlessAuditPolicyExists } from '../shell/audit-policy.ts';
 import { pipeStdinToHosts, runOnHosts, uploadHostFolders } from '../shell/remote.ts';
 import { makeSecretsFolder } from './distribution.ts';
 import { printKubeconfig, type ClusterNodes } from './nodes.ts';
@@ -55,7 +57,13 @@ export function copyNodeFiles(
   return [
     runOnHosts(hosts, isUnused),
     uploadHostFolders(hosts),
-    ...paths.map((path) => runOnHosts(hosts, installUploadedFile(path))),
+    ...paths.map((path) => {
+      const install = installUploadedFile(path);
+      return runOnHosts(
+        hosts,
+        path === auditPolicyFile ? unlessAuditPolicyExists(install) : install,
+      );
+    }),
     ...rancherTokens[mode].map(
       (name) => `${pipeStdinToHosts(hosts, `umask 077; cat >${folder}/${name}`)} <private/${name}`,
     ),

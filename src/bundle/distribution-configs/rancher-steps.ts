@@ -12,7 +12,16 @@ import {
   serverJoinUrl,
   type RancherId,
 } from './rancher.ts';
-import { chainCommands, forgetSshHostKey, onAll, onHost, runOnHosts } from '../shell/remote.ts';
+import { usesAuditPolicy } from '../../design/site/api-server-settings.ts';
+import { printAuditPolicy, saveMissingAuditPolicy } from '../shell/audit-policy.ts';
+import {
+  chainCommands,
+  forgetSshHostKey,
+  onAll,
+  onHost,
+  pipeToEachHost,
+  runOnHosts,
+} from '../shell/remote.ts';
 import {
   copyNodeFiles,
   installUploadedFile,
@@ -65,6 +74,7 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
   const variables = `${id === 'rke2' ? 'PATH=$PATH:/var/lib/rancher/rke2/bin ' : ''}KUBECONFIG=${kubeconfig}`;
   const host = inlineCode(founder.name);
   const [master] = masters;
+  const peer = masters.find((at) => at !== founder) ?? master;
   const rejoinAt = serverJoinUrl(nodes, founder);
   const [, ...others] = servers;
   const joinAt = others[0] && serverJoinUrl(nodes, others[0]);
@@ -139,12 +149,12 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
         : joinWithSpaces(message(texts.lost), message(texts.direct)),
       ...chainCommands([
         forgetSshHostKey(founder),
-        // This comes first, because it refuses a host that is still a node.
+        ...(usesAuditPolicy(cluster) && peer !== founder
+          ? [pipeToEachHost(peer, printAuditPolicy, [founder], saveMissingAuditPolicy)]
+          : []),
+        // This precedes the deletion, because it refuses a host that is still a node.
         ...copyNodeFiles(id, nodes, 'server', [founder]),
-        onHost(
-          masters.find((at) => at !== founder) ?? master,
-          `${variables} kubectl delete node --ignore-not-found ${sh(founder.name)}`,
-        ),
+        onHost(peer, `${variables} kubectl delete node --ignore-not-found ${sh(founder.name)}`),
         onHost(founder, startRancherNode(id, nodes, 'server', rejoinAt)),
       ]),
     ],

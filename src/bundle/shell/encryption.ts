@@ -1,5 +1,13 @@
 import { encryptionFile } from '../../design/site/api-server-settings.ts';
-import { kubeadmFolder, kubectl, onAll, onHost, retryCommand, pipeToEachHost } from './remote.ts';
+import {
+  kubeadmFolder,
+  kubectl,
+  onAll,
+  onHost,
+  retryCommand,
+  pipeToEachHost,
+  saveInputAs,
+} from './remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 
 /** The script on a master that creates and changes {@link encryptionFile}. */
@@ -23,7 +31,7 @@ export function changeEncryptionKeys(
   change: EncryptionChange,
 ): readonly string[] {
   if (first === undefined) return [];
-  const take = `umask 077; cat >${encryptionFile}.new; [ -s ${encryptionFile}.new ] && mv ${encryptionFile}.new ${encryptionFile}`;
+  const take = `umask 077; ${saveInputAs(encryptionFile)}`;
   return [
     onHost(first, `sh ${encryptionScript} ${change}`),
     ...(others.length === 0 ? [] : [pipeToEachHost(first, `cat ${encryptionFile}`, others, take)]),

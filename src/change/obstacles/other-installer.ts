@@ -5,10 +5,12 @@ import { endpointKindNames } from '../../design/model/wording/kind-names.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { nodeProxyOf } from '../../design/model/load-balancing/node-proxy.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { auditPolicyFile, usesAuditPolicy } from '../../design/site/api-server-settings.ts';
 import { buildSite } from '../../design/site/site.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ChangePlan, ChangeStep, PlanItem, PlanStepKind } from '../change-plan.ts';
 import { namedChangesOf } from '../host-changes/install-items.ts';
+import { serverFilesOf } from '../steps/nodes/operator-files.ts';
 
 const texts = localizedTexts({
   note: 'Installer: {installer}. Quorate has commands only for kubeadm, so this plan gives the order of the steps. Take the commands from the installer’s documentation.',
@@ -17,6 +19,12 @@ const texts = localizedTexts({
   installer: 'Do this with the installer, for {hosts}.',
   outside: 'Make this change outside the hosts, in DNS or on the load balancer.',
   snapshot: 'Save a snapshot of etcd, and copy it to a host outside the cluster.',
+  newFiles:
+    '**Before any server restarts,** put {paths} on every master, with the same content. The new settings need {count|that file|those files}.',
+  firstPolicy:
+    'If a master already has an audit policy, use that one. Otherwise, take the one in “Config files” of the target design.',
+  filesOfPeer:
+    'First copy {paths} from a running master to {hosts}, unless that host has {count|it|them}.',
   balancers:
     'Copy these folders to their hosts, and run `sh install.sh` there as root, one host at a time: {folders}.',
   settings:
@@ -61,7 +69,10 @@ export function toManualPlan(plan: ChangePlan, from: Topology): ChangePlan {
     return {
       ...step,
       title: manualStepTitle(step, from, plan.goal),
-      run: manualInstructions(step, before, folders),
+      run: [
+        ...serverFileTasks(step, from, plan.goal),
+        ...manualInstructions(step, before, folders),
+      ],
       // Quorate does not know the installer's files.
       changes: plan.files.flatMap(({ folder, hosts }) =>
         [...hosts.values()]
@@ -110,6 +121,20 @@ function balancerFolders({ files }: ChangePlan, { kind, run }: ChangeStep): stri
     buildSite(indexTopology(topology)).loadBalancers.map((at) => `${folder}/${at.folder}`),
   );
   return [...new Set(lines.split(/[\s'"]+/))].filter((word) => found.includes(word));
+}
+
+function serverFileTasks({ kind, hosts }: ChangeStep, from: Topology, to: Topology): PlanItem[] {
+  const had = kind === 'prepare' ? serverFilesOf(from.cluster) : [];
+  const paths = serverFilesOf(to.cluster).filter((path) => !had.includes(path));
+  if (paths.length === 0) return [];
+  const data = { paths: paths.map((path) => inlineCode(path)), count: paths.length };
+  if (kind === 'add-master') {
+    const names = to.hosts.flatMap(({ id, name }) => (hosts.includes(id) ? name : []));
+    return [stepText(texts.filesOfPeer, { ...data, hosts: names })];
+  }
+  if (kind !== 'prepare') return [];
+  const isFirstPolicy = paths.includes(auditPolicyFile) && usesAuditPolicy(to.cluster);
+  return [stepText(texts.newFiles, data), ...(isFirstPolicy ? [stepText(texts.firstPolicy)] : [])];
 }
 
 function manualInstructions(

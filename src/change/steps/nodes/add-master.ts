@@ -61,7 +61,7 @@ export function planAddMaster(draft: PlanDraft, master: ControlPlane, files: Top
       ...forgetSshKeyItems(draft, at),
       { text: programs.text },
       stepCommands(programs.command),
-      ...askForOperatorFiles(files.cluster, at, installed, through),
+      ...askForOperatorFiles([files.cluster, draft.goal.cluster], at, installed, through),
       ...own.edits,
       ...(isNew ? copyVrrpPassword(vips, at, runningVrrpPeer(draft, vips)) : []),
       ...(startsKubeVip

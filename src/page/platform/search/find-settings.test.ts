@@ -22,6 +22,10 @@ it('finds settings in Chinese, and by other words', () => {
   expect(foundLabels('packet filter')).toContain('Firewalls');
 });
 
+it.each(['oidc', 'tls', 'harden', '加固'])('leads from “%s” to the flags', (query) => {
+  expect(foundLabels(query)[0]).toBe('kube-apiserver flags');
+});
+
 it('lists none without a query, and none that has no field', () => {
   expect(foundLabels('')).toEqual([]);
   expect(foundLabels('waivers')).toEqual([]);
