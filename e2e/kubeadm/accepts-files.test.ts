@@ -1,13 +1,29 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { buildBundle } from '../../src/bundle/bundle.ts';
+import type { Topology } from '../../src/design/model/topology.ts';
+import { topology } from '../../src/testing/topology-builder.ts';
 import { configDesigns } from '../configs/designs.ts';
 import { runProgram } from '../configs/tools.ts';
 import { toolsFolder } from '../lab/programs.ts';
 
 const program = path.join(toolsFolder(path.resolve(import.meta.dirname, '../..')), 'kubeadm');
+
+const hardened = {
+  name: 'the manual’s example for a security review',
+  build: () => {
+    const page = readFileSync(new URL('../../docs/bundle.md', import.meta.url), 'utf8');
+    const { cluster } = parse(/```yaml\n([^`]+)/.exec(page)?.[1] ?? '') as Topology;
+    const design = topology().stacked(3).kubeVip('10.0.0.100').cluster(cluster).build();
+    expect(JSON.stringify(buildBundle(design, { language: 'en' }).files)).toMatch(
+      /kind: ClusterConfiguration.*oidc-ca-file.*tlsCipherSuites/,
+    );
+    return design;
+  },
+};
 
 // `npm run lab:tools` builds it, if Go is installed.
 it.skipIf(!existsSync(program))('kubeadm accepts the files of all designs', async () => {
@@ -16,7 +32,7 @@ it.skipIf(!existsSync(program))('kubeadm accepts the files of all designs', asyn
   const folder = mkdtempSync(path.join(tmpdir(), 'quorate-kubeadm-'));
   try {
     const file = path.join(folder, 'kubeadm.yaml');
-    for (const { name, build } of configDesigns) {
+    for (const { name, build } of [...configDesigns, hardened]) {
       const design = build();
       // It refuses versions that it cannot install, and gates that its version no longer has.
       design.cluster.kubernetesVersion = release.replace(/^v/, '');
