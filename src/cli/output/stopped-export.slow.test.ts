@@ -42,7 +42,8 @@ function startWith(folder: Folder): void {
   }
 }
 
-const withoutList = ({ [checksumListPath]: _, ...files }: Folder): Folder => files;
+const withoutList = (folder: Folder): Folder =>
+  Object.fromEntries(Object.entries(folder).filter(([path]) => path !== checksumListPath));
 
 /** The folder as version 0.10 wrote it, which had no checksum list. */
 const asOlder = (folder: Folder): Folder =>
@@ -71,15 +72,13 @@ async function exportFolder(folder: Folder, stop?: string): Promise<string> {
       log: (text) => void (said += `${text}\n`),
     },
   });
-  if (stop === undefined) await write();
-  else {
-    const path = join('out', stop);
-    if (existsSync(path)) renameSync(path, 'aside');
-    mkdirSync(path, { recursive: true });
-    await expect(write()).rejects.toThrow('cannot be written');
-    rmdirSync(path);
-    if (existsSync('aside')) renameSync('aside', path);
-  }
+  if (stop === undefined) return write().then(() => said);
+  const path = join('out', stop);
+  if (existsSync(path)) renameSync(path, 'aside');
+  mkdirSync(path, { recursive: true });
+  await expect(write()).rejects.toThrow('cannot be written');
+  rmdirSync(path);
+  if (existsSync('aside')) renameSync('aside', path);
   return said;
 }
 
@@ -117,11 +116,11 @@ describe.each(['export NEXT --config-files', 'plan running.json NEXT'])('%s', (l
         startWith(before);
         const said = await exportFolder(second, stop);
         for (const [path, text] of Object.entries(withoutList(readFolder('out'))))
-          expect([before[path], second[path]], path).toContain(text);
-        expect(said + (await exportFolder(next)), stop).not.toContain('You had edited');
+          expect([before[path], second[path]]).toContain(text);
+        expect(said + (await exportFolder(next))).not.toContain('You had edited');
         expect(readFolder('out')).toMatchObject(withoutList(next));
         expect(readFileSync(join('out', checksumListPath), 'utf8')).not.toMatch(/^# \w{64}/m);
-        expect(existsSync('.quorate'), stop).toBe(needsCopies);
+        expect([stop, existsSync('.quorate')]).toEqual([stop, needsCopies]);
       }
     }
   });
