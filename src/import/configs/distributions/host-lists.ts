@@ -1,7 +1,8 @@
 import type { InstallerId } from '../../../design/model/control-plane/installer.ts';
 import { canonicalIp } from '../../../design/model/network/ip.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import type { ConfigReader, Fact, HostFact, FileLine } from '../facts.ts';
+import { podNetworkForPlugin } from '../../../design/site/network-plugin.ts';
+import type { ConfigReader, Fact, HostFact, FileLine, StatedKeys } from '../facts.ts';
 import {
   unlessPlaceholder,
   readKubernetesVersion,
@@ -15,6 +16,7 @@ import { FileNotes } from '../text/notes.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
 import { builtInProxyFact } from './built-in-proxy.ts';
 import { k0sFacts } from './k0s.ts';
+import { keysOfDocument, type KeyValue } from './stated-keys.ts';
 import { talosReader } from './talos.ts';
 
 const texts = localizedTexts({
@@ -51,8 +53,12 @@ interface HostList {
   readonly networks?: (document: ConfigValue) => readonly (string | undefined)[];
   /** Whether the masters run etcd although the file has no etcd role. */
   readonly isStacked: boolean;
+  readonly keys?: (document: ConfigValue) => StatedKeys;
   readonly more?: (document: ConfigValue, at: FileLine, notes: FileNotes) => readonly Fact[];
 }
+
+const usedOfTalhelper =
+  /^(?:clusterName|kubernetesVersion|endpoint|cluster(?:Pod|Svc)Nets|cniConfig\.name|nodes\.(?:hostname|ipAddress|controlPlane)|\w+\.networkInterfaces\.(?:vip\.ip|dhcp))$/;
 
 const lists: readonly HostList[] = [
   {
@@ -82,10 +88,18 @@ const lists: readonly HostList[] = [
     version: (document) => textAt(document, 'spec', 'k0s', 'version'),
     endpoint: (document) =>
       textAt(document, 'spec', 'k0s', 'config', 'spec', 'api', 'externalAddress'),
-    networks: (document) =>
-      ['podCIDR', 'serviceCIDR'].map((key) =>
-        textAt(document, 'spec', 'k0s', 'config', 'spec', 'network', key),
+    networks: (document) => {
+      const network = document.at('spec', 'k0s', 'config', 'spec', 'network');
+      const isDual = textAt(network, 'dualStack', 'enabled') === 'true';
+      return ['podCIDR', 'serviceCIDR'].map((key) =>
+        [textAt(network, key), isDual ? textAt(network, 'dualStack', `IPv6${key}`) : ''].join(),
+      );
+    },
+    keys: (document) => ({
+      values: keysOfDocument(document).map(
+        ([path, value]): KeyValue => [path, path.at(-1) === 'version' ? value.replace(/^v/, '') : value],
       ),
+    }),
     isStacked: false,
     more: k0sFacts,
   },
@@ -145,6 +159,14 @@ const lists: readonly HostList[] = [
           .map((each) => each.text())
           .join(),
       ),
+    keys: (document) => ({
+      values: keysOfDocument(document).filter(([path]) => !usedOfTalhelper.test(path.join('.'))),
+      hasOtherForm: true,
+    }),
+    more: (document, at) => {
+      const podNetwork = podNetworkForPlugin('talos', textAt(document, 'cniConfig', 'name'));
+      return podNetwork === undefined ? [] : [{ kind: 'cluster', at, settings: { podNetwork } }];
+    },
     isStacked: true,
   },
   {
@@ -279,6 +301,7 @@ function installerFileFacts(
         podSubnets: subnetsOf(pods),
         serviceSubnets: subnetsOf(services),
       }),
+      ...(list.keys && { keys: list.keys(document) }),
     },
     ...(list.isStacked
       ? [

@@ -1,8 +1,11 @@
 import { canonicalIp } from '../../../design/model/network/ip.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
+import { podNetworkForPlugin } from '../../../design/site/network-plugin.ts';
+import { urlHost } from '../../../design/site/site.ts';
+import { proxySettingsOf } from '../kubernetes/containerd.ts';
 import { etcdFlagSettings, etcdFactFromUrls } from '../etcd/etcd-options.ts';
 import type { Fact, FileLine } from '../facts.ts';
-import { readPort, optionsToKeep, extraArgs } from '../kubernetes/kubernetes-values.ts';
+import { readPort, extraArgs, keptExtraArgs, unlessPlaceholder } from '../kubernetes/kubernetes-values.ts';
 import { isLoopback } from '../text/address-port.ts';
 import { FileNotes } from '../text/notes.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
@@ -29,7 +32,6 @@ export function k0sFacts(document: ConfigValue, at: FileLine, notes: FileNotes):
     spec?.at('network', 'controlPlaneLoadBalancing'),
     spec?.at('network', 'nodeLocalLoadBalancing'),
   ];
-  const apiServerOptions = optionsToKeep(extraArgs(spec?.at('api', 'extraArgs')));
   for (const [part, known] of [
     [vip, 'Keepalived'],
     [proxy, 'EnvoyProxy'],
@@ -44,13 +46,31 @@ export function k0sFacts(document: ConfigValue, at: FileLine, notes: FileNotes):
     itemsAt(document, 'spec', 'hosts').some((host) => textAt(host, 'role') === 'worker');
   return [
     readK0sApiSettings(spec?.at('api'), at),
-    ...(apiServerOptions.length > 0
-      ? [{ kind: 'cluster', at, settings: { apiServerOptions } } as const]
-      : []),
+    { kind: 'cluster', at, settings: readK0sSettings(spec, itemsAt(document, 'spec', 'hosts')[0]) },
     ...readK0sDatastore(storage, lineOf(storage), notes),
     ...(textAt(vip, 'enabled') === 'true' ? readK0sVip(vip, lineOf(vip), notes, isBypassed) : []),
     ...(textAt(proxy, 'enabled') === 'true' ? [builtInProxyFact(lineOf(proxy))] : []),
   ];
+}
+
+/** A design has one login and one HTTP proxy, so they are those of the first `host`. */
+function readK0sSettings(spec: ConfigValue | undefined, host: ConfigValue | undefined) {
+  const [user, address, port] = ['user', 'address', 'port'].map((key) =>
+    textAt(host, 'ssh', 'bastion', key),
+  );
+  return omitUndefined({
+    apiServerOptions: keptExtraArgs(spec?.at('api')),
+    controllerManagerOptions: keptExtraArgs(spec?.at('controllerManager')),
+    schedulerOptions: keptExtraArgs(spec?.at('scheduler')),
+    podNetwork: podNetworkForPlugin('k0s', textAt(spec, 'network', 'provider')),
+    dnsDomain: unlessPlaceholder(textAt(spec, 'network', 'clusterDomain')),
+    sshUser: unlessPlaceholder(textAt(host, 'ssh', 'user')),
+    sshPort: readPort(textAt(host, 'ssh', 'port')),
+    sshJumpHost: unlessPlaceholder(
+      address && `${user ? `${user}@` : ''}${urlHost(address)}${port ? `:${port}` : ''}`,
+    ),
+    ...proxySettingsOf((name) => textAt(host, 'environment', name.toUpperCase())),
+  });
 }
 
 /**

@@ -2,6 +2,9 @@ import { etcdFlagSettings } from '../etcd/etcd-options.ts';
 import { canonicalIp } from '../../../design/model/network/ip.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { isInterfaceName } from '../../../design/site/usable.ts';
+import { podNetworkForPlugin } from '../../../design/site/network-plugin.ts';
+import { anyRegistry, parseRegistryMirror } from '../../../design/site/registry-mirrors.ts';
+import { proxySettingsOf } from '../kubernetes/containerd.ts';
 import type { ConfigReader, Fact, HostFact } from '../facts.ts';
 import {
   readKubernetesVersion,
@@ -9,6 +12,7 @@ import {
   subnetsOf,
   optionsToKeep,
   extraArgs,
+  keptExtraArgs,
 } from '../kubernetes/kubernetes-values.ts';
 import { locationFromLabels } from '../kubernetes/place-labels.ts';
 import { toHostReference, isLoopback, readAddressPort } from '../text/address-port.ts';
@@ -20,6 +24,7 @@ import { unrenderedTemplateError } from '../text/template.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
 import { builtInProxyFact } from './built-in-proxy.ts';
 import { fromJsonPatch } from './json-patch.ts';
+import { keysOfDocument, type KeyValue } from './stated-keys.ts';
 
 const nothing: Localized = {
   en: 'This part of a Talos configuration names no host. Import the whole configuration of each host.',
@@ -143,6 +148,12 @@ function talosHostFacts(documents: readonly ConfigValue[], file: string, node = 
   const hasPrism =
     textAt(main, 'machine', 'features', 'kubePrism', 'enabled') === 'true' ||
     ofKind(/^KubePrismConfig$/).length > 0;
+  const mirrors = ofKind(/^RegistryMirrorConfig$/)
+    .flatMap((each) => {
+      const name = textAt(each, 'name')?.replace(/^\*$/, anyRegistry);
+      return itemsAt(each, 'endpoints').map((endpoint) => `${name}=${textAt(endpoint, 'url')}`);
+    })
+    .filter((each) => parseRegistryMirror(each));
   const machine: HostFact = {
     kind: 'machine',
     at,
@@ -160,6 +171,11 @@ function talosHostFacts(documents: readonly ConfigValue[], file: string, node = 
       settings: omitUndefined({
         installer: 'talos' as const,
         apiServerOptions: options.length > 0 ? options : undefined,
+        controllerManagerOptions: keptExtraArgs(cluster?.at('controllerManager')),
+        schedulerOptions: keptExtraArgs(cluster?.at('scheduler')),
+        podNetwork: podNetworkForPlugin('talos', textAt(cluster, 'network', 'cni', 'name')),
+        registryMirrors: mirrors.length > 0 ? mirrors : undefined,
+        ...proxySettingsOf((name) => textAt(main, 'machine', 'env', name)),
         encryptSecrets: isEncrypted || undefined,
         clusterName: textAt(cluster, 'clusterName') ?? textAt(own, 'clusterName'),
         kubernetesVersion: readKubernetesVersion(/:(v1\.[\d.]+)/.exec(image ?? '')?.[1]),
@@ -169,6 +185,7 @@ function talosHostFacts(documents: readonly ConfigValue[], file: string, node = 
         apiServerPort: readPort(textAt(cluster, 'controlPlane', 'localAPIServerPort')),
         endpoint: isEndpoint ? host : undefined,
       }),
+      keys: { values: documents.flatMap(talosKeysOf), host: machine },
       ...(isEndpoint && { endpointPort: port ?? 443 }),
     },
     // `isUsual` omits KubePrism if there is a VIP or load balancer. Outside clients need those, so
@@ -198,6 +215,27 @@ function talosHostFacts(documents: readonly ConfigValue[], file: string, node = 
           } as const,
         ]),
   ];
+}
+
+/** The keys of older configs that the export writes as documents of their own. */
+const movedKeys = new Map([
+  ['machine.network.hostname', ['HostnameConfig', 'hostname']],
+  ['machine.network.interfaces.vip.ip', ['Layer2VIPConfig', 'name']],
+  ['machine.network.interfaces.interface', ['Layer2VIPConfig', 'link']],
+]);
+
+function talosKeysOf(document: ConfigValue): KeyValue[] {
+  // `talosctl get` can print a whole config as one text.
+  if (document.text() !== undefined) return [];
+  const kind = textAt(document, 'kind');
+  const values = keysOfDocument(document, kind === undefined ? [] : [kind]);
+  const hasVip = values.some(([path]) => path.includes('vip'));
+  return values.flatMap(([path, value]): KeyValue[] => {
+    const key = path.join('.');
+    const isLabel = /^\w+Config\.(?:apiVersion|kind)$|^HostnameConfig\.auto$/.test(key);
+    if (isLabel || (key === 'machine.network.interfaces.interface' && !hasVip)) return [];
+    return [[movedKeys.get(key) ?? path, value]];
+  });
 }
 
 /** The VIP and the name of a network device, and of each of its VLANs, such as `bond0.20`. */

@@ -34,19 +34,12 @@ export const containerdReader: ConfigReader = {
         value,
       ]),
     );
-    // Strips credentials from the proxy URL, so that the design does not store them.
-    const url = (values.get('https_proxy') || values.get('http_proxy'))?.replace(
-      /\/\/[^/]*@/,
-      '//',
-    );
-    const exceptions = values.get('no_proxy')?.split(',').filter(Boolean) ?? [];
     const notes = new FileNotes(file);
     const mirrors = mirrorsIn(text, file, notes);
     const settings: Partial<Cluster> = omitUndefined({
       imageRegistry: pauseImageRegistry(pauseImage.exec(text)?.[1]),
       registryMirrors: mirrors.length === 0 ? undefined : mirrors,
-      httpProxy: url || undefined,
-      noProxy: exceptions.length === 0 ? undefined : exceptions,
+      ...proxySettingsOf((name) => values.get(name)),
     });
     if (Object.keys(settings).length === 0) {
       const [note] = notes.all;
@@ -59,3 +52,11 @@ export const containerdReader: ConfigReader = {
     };
   },
 };
+
+/** Reads the HTTP proxy from environment variables, which it asks for in lower case. */
+export function proxySettingsOf(valueOf: (name: string) => string | undefined) {
+  // Strips credentials from the proxy URL, so that the design does not store them.
+  const url = (valueOf('https_proxy') || valueOf('http_proxy'))?.replace(/\/\/[^/]*@/, '//');
+  const exceptions = valueOf('no_proxy')?.split(',').filter(Boolean) ?? [];
+  return { httpProxy: url || undefined, noProxy: exceptions.length === 0 ? undefined : exceptions };
+}

@@ -57,6 +57,12 @@ export function extraArgs(args: ConfigValue | undefined): GivenOption[] {
   });
 }
 
+/** The flags in `extraArgs` of a program that the design keeps. Undefined if there are none. */
+export function keptExtraArgs(program: ConfigValue | undefined): ProgramOption[] | undefined {
+  const options = optionsToKeep(extraArgs(program?.at('extraArgs')));
+  return options.length > 0 ? options : undefined;
+}
+
 /** Flag values that the export adds itself if suitable, so the design need not store them. */
 const usual: Readonly<Record<string, string>> = {
   'shutdown-delay-duration': '15s',

@@ -1,0 +1,148 @@
+import { describe, expect, it } from 'vitest';
+import { buildBundle } from '../../../bundle/bundle.ts';
+import { completeDesign } from '../../../bundle/draft/complete-design.ts';
+import type { Topology } from '../../../design/model/topology.ts';
+import { importFiles } from '../../../testing/imports/imported.ts';
+
+const founding = { k3s: 'cluster-init: true', rke2: '' };
+
+const servers = (id: 'k3s' | 'rke2', more: string): Record<string, string> =>
+  Object.fromEntries(
+    [1, 2, 3].map((n) => [
+      `cp-${n}/etc/rancher/${id}/config.yaml`,
+      `${n > 1 ? `server: https://10.0.0.100:${id === 'k3s' ? 6443 : 9345}` : founding[id]}
+node-name: cp-${n}
+node-ip: 10.0.0.1${n}
+tls-san: [10.0.0.100]
+${more}\n`,
+    ]),
+  );
+
+function exported(design: Topology, end: string, download: 'configs' | 'installer' = 'configs') {
+  const complete = completeDesign(design);
+  const { files } = buildBundle(design, { language: 'en', download, complete });
+  return files.find(({ path }) => path.endsWith(end))?.content ?? '';
+}
+
+const k0sctl = (spec: string): Record<string, string> => ({
+  'k0sctl.yaml': `apiVersion: k0sctl.k0sproject.io/v1beta1
+kind: Cluster
+spec:
+  hosts:
+    - role: controller
+      ssh: {address: 10.0.0.11, user: ops, keyPath: ~/.ssh/id}
+    - role: worker
+      ssh: {address: 10.0.0.21, user: ops}
+  k0s:
+    config:
+      spec: ${spec}
+`,
+});
+
+const talos = (cluster: string, machine = ''): Record<string, string> => ({
+  'cp-1.yaml': `version: v1alpha1
+machine:
+  type: controlplane
+  token: hunter2
+  network: {hostname: cp-1}
+  kubelet: {nodeIP: {validSubnets: [10.0.0.11/32]}, disableManifestsDirectory: true}
+  ${machine}
+cluster:
+  controlPlane:
+    endpoint: https://10.0.0.11:6443
+  ${cluster}
+`,
+});
+
+describe('the pod network of an import', () => {
+  it.each([
+    ['cni: cilium', 'cni: cilium'],
+    ['cni: [multus, calico]', 'cni: multus,calico'],
+    ['cni: multus,canal', 'cni: multus,canal'],
+    ['cni: flannel', 'cni: flannel'],
+    ['cni: none', 'cni: none'],
+    ['cni: canal', 'cni: canal'],
+  ])('stays with RKE2’s %s', async (line, expected) => {
+    const { topology, leftOut, alarms } = await importFiles(servers('rke2', line));
+    expect(exported(topology, 'rke2/config.yaml').replaceAll('"', '')).toContain(`${expected}\n`);
+    expect(exported(topology, 'README.md')).not.toContain('helm ');
+    expect([leftOut, alarms]).toEqual([[], []]);
+  });
+
+  it.each([
+    [servers('k3s', 'flannel-backend: none'), 'k3s/config.yaml', 'flannel-backend: none'],
+    [talos('network: {cni: {name: none}}'), 'all.yaml', 'name: none'],
+    [k0sctl('{network: {provider: custom}}'), 'k0sctl.yaml', 'provider: custom'],
+    [k0sctl('{network: {provider: calico}}'), 'k0sctl.yaml', 'provider: calico'],
+  ])('stays with another installer (%#)', async (files, path, expected) => {
+    const { topology, leftOut } = await importFiles(files);
+    expect(exported(topology, path)).toContain(expected);
+    expect(leftOut).toEqual([]);
+  });
+});
+
+describe('keys that the export would drop or change', () => {
+  it.each([
+    [
+      servers('rke2', 'profile: hunter2\naudit-policy-file: /hunter2'),
+      'profile audit-policy-file',
+    ],
+    [servers('k3s', 'data-dir: /hunter2\ndisable: [hunter2]'), 'data-dir disable'],
+    [servers('k3s', 'node-label: [team=hunter2]\netcd-arg: [v=hunter2]'), 'node-label etcd-arg'],
+    [{ 'cp-1/install.sh': 'k3s server --cluster-init --disable hunter2' }, 'disable'],
+    [
+      talos('proxy: {disabled: true}', 'sysctls: {vm.swappiness: hunter2}'),
+      'machine.sysctls cluster.proxy.disabled',
+    ],
+    [k0sctl('{extensions: {helm: {charts: [hunter2]}}}'), 'spec.k0s.config.spec.extensions'],
+    [
+      {
+        'talconfig.yaml':
+          'nodes:\n  - {hostname: a, ipAddress: 10.0.0.11, controlPlane: true}\npatches: [hunter2]',
+      },
+      'patches',
+    ],
+  ])('are named without their values (%#)', async (files, keys) => {
+    const design = await importFiles(files);
+    expect(design.leftOut).toEqual(keys.split(' ').map((key) => `export ${key}`));
+    expect(JSON.stringify(design)).not.toContain('hunter2');
+    for (const download of ['configs', 'installer'] as const) {
+      const [beforeSteps] = exported(design.topology, 'README.md', download).split(/^1\. /m);
+      for (const key of keys.split(' ')) expect(beforeSteps).toContain(key);
+    }
+  });
+
+  it('are repeated before the copy, also after the user has dismissed them', async () => {
+    const { topology } = await importFiles(servers('rke2', 'profile: cis'));
+    const checks = { ...topology.checks, leftOut: undefined };
+    expect(exported({ ...topology, checks }, 'README.md')).toMatch(
+      /The copy replaces whole files[^#]*`profile`[^#]*sh tools\/copy\.sh/,
+    );
+  });
+
+  it('include tokens and the mode of the kubeconfig, which leave the import complete', async () => {
+    const design = await importFiles(
+      servers('k3s', 'token: hunter2\nagent-token: hunter2\nwrite-kubeconfig-mode: "0644"'),
+    );
+    expect(design.leftOut).toEqual([]);
+    expect(design.notes).toMatch(/token, agent-token, write-kubeconfig-mode/);
+    expect(JSON.stringify(design)).not.toContain('hunter2');
+  });
+
+  it('include a taint that the export adds', async () => {
+    const design = await importFiles({
+      ...servers('k3s', ''),
+      'agent-1/config.yaml': 'server: https://10.0.0.100:6443\nnode-ip: 10.0.0.21\n',
+    });
+    expect(design.topology.checks.changedKeys).toContain('node-taint');
+    expect(design.leftOut).toEqual([]);
+  });
+
+  it('do not include those in config.yaml.d, which the copy leaves alone', async () => {
+    const design = await importFiles({
+      ...servers('rke2', ''),
+      'cp-1/etc/rancher/rke2/config.yaml.d/own.yaml': 'node-ip: 10.0.0.11\nprofile: cis\n',
+    });
+    expect(design.topology.checks.changedKeys).not.toContain('profile');
+  });
+});

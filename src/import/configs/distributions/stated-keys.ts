@@ -1,0 +1,24 @@
+import type { ConfigValue } from '../text/yaml-file.ts';
+
+/** A value of a config, with the keys that lead to it. Each item of a list is one entry. */
+export type KeyValue = readonly [path: readonly string[], value: string];
+
+/** Lists all values in `data`. An empty list or mapping has none. */
+export function flattenKeys(
+  data: unknown,
+  path: readonly string[] = [],
+  parents: readonly unknown[] = [],
+): KeyValue[] {
+  if (typeof data !== 'object') return data === undefined ? [] : [[path, String(data)]];
+  // A YAML alias can refer to its own parent.
+  if (parents.includes(data)) return [[path, '']];
+  return Object.entries(data ?? {}).flatMap(([key, value]) =>
+    flattenKeys(value, Array.isArray(data) ? path : [...path, key], [...parents, data]),
+  );
+}
+
+/** Like {@link flattenKeys}. If the document has too many aliases, it lists only the top keys. */
+export function keysOfDocument(document: ConfigValue, path: readonly string[] = []): KeyValue[] {
+  const data = document.data() ?? Object.fromEntries(document.entries().map(([key]) => [key, '']));
+  return flattenKeys(data, path);
+}

@@ -1,0 +1,110 @@
+/** What keeps the comparison in `changed-keys.ts` short. A key that is missing here is reported. */
+import { installers, type DistributionId } from '../../../design/model/control-plane/installer.ts';
+import type { Cluster } from '../../../design/model/topology.ts';
+import { flattenKeys, type KeyValue } from './stated-keys.ts';
+
+/**
+ * The keys for secrets, logins and the first start. The README's steps set them anew, so their loss
+ * is named, but leaves the import complete.
+ */
+export const keysOfAccess = new RegExp(
+  `^(?:${[
+    /(?:agent-)?token(?:-file)?|(?:write-)?kubeconfig-mode|server|cluster-init/,
+    /(?:machine|cluster|cluster\.etcd)\.(?:token|ca|id|secret\w*|aggregatorCA|serviceAccount)/,
+    /machine\.install\.(?:disk|image)|(?:nodes\.)?installDisk|talosVersion/,
+    /metadata|spec\.hosts\.(?:ssh|openSSH|uploadBinary)|.*\.authPass/,
+  ]
+    .map(({ source }) => source)
+    .join('|')})(?:\\.|$)`,
+);
+
+/** The values that a cluster has without the key. */
+export function usualKeysOf(id: DistributionId, cluster: Cluster): KeyValue[] {
+  const { pods, services } = installers[id].networks ?? {};
+  if (id === 'talos') return flattenKeys(generatedByTalosctl(cluster, pods, services));
+  if (id === 'k0s') return flattenKeys(k0sDefaults(pods, services));
+  // Sources: docs.k3s.io/cli/server, and docs.rke2.io/reference/server_config.
+  return flattenKeys({
+    'cluster-cidr': pods,
+    'service-cidr': services,
+    'cluster-domain': 'cluster.local',
+    'secrets-encryption': id === 'rke2',
+    'disable-etcd': false,
+    'disable-apiserver': false,
+    ...(id === 'rke2' ? { cni: 'canal' } : { 'flannel-backend': 'vxlan', 'https-listen-port': 6443 }),
+  });
+}
+
+/** Sources: k0sproject/k0s, docs/configuration.md, and k0sproject/k0sctl, README.md. */
+function k0sDefaults(podCIDR?: string, serviceCIDR?: string) {
+  const spec = {
+    api: { port: 6443, k0sApiPort: 9443 },
+    storage: { type: 'etcd' },
+    network: {
+      provider: 'kuberouter',
+      podCIDR,
+      serviceCIDR,
+      clusterDomain: 'cluster.local',
+      controlPlaneLoadBalancing: { enabled: false, type: 'Keepalived' },
+      nodeLocalLoadBalancing: { enabled: false, type: 'EnvoyProxy' },
+    },
+  };
+  const config = {
+    apiVersion: 'k0s.k0sproject.io/v1beta1',
+    kind: 'ClusterConfig',
+    metadata: { name: 'k0s' },
+    spec,
+  };
+  return { spec: { hosts: { ssh: { user: 'root', port: 22 } }, k0s: { dynamicConfig: false, config } } };
+}
+
+/** What `talosctl gen config` 1.12 writes, to which the README applies the exported patches. */
+function generatedByTalosctl(cluster: Cluster, podSubnets?: string, serviceSubnets?: string) {
+  const tag = `v${cluster.kubernetesVersion}`;
+  const imageOf = (name: string) => ({ image: `registry.k8s.io/kube-${name}:${tag}` });
+  const levels = { audit: 'restricted', enforce: 'baseline', warn: 'restricted' };
+  const versions = Object.keys(levels).map((mode) => ({ [`${mode}-version`]: 'latest' }));
+  return {
+    version: 'v1alpha1',
+    debug: false,
+    persist: true,
+    machine: {
+      kubelet: {
+        image: `ghcr.io/siderolabs/kubelet:${tag}`,
+        defaultRuntimeSeccompProfileEnabled: true,
+        disableManifestsDirectory: true,
+      },
+      network: { interfaces: { dhcp: true } },
+      install: { wipe: false, grubUseUKICmdline: true },
+      features: {
+        diskQuotaSupport: true,
+        kubePrism: { enabled: true, port: 7445 },
+        hostDNS: { enabled: true, forwardKubeDNSToHost: true },
+      },
+      nodeLabels: { 'node.kubernetes.io/exclude-from-external-load-balancers': '' },
+    },
+    cluster: {
+      clusterName: cluster.clusterName,
+      controlPlane: { localAPIServerPort: 6443 },
+      network: { dnsDomain: 'cluster.local', podSubnets, serviceSubnets, cni: { name: 'flannel' } },
+      allowSchedulingOnControlPlanes: false,
+      apiServer: {
+        ...imageOf('apiserver'),
+        admissionControl: {
+          name: 'PodSecurity',
+          configuration: {
+            apiVersion: 'pod-security.admission.config.k8s.io/v1alpha1',
+            kind: 'PodSecurityConfiguration',
+            defaults: [levels, versions],
+            exemptions: { namespaces: 'kube-system' },
+          },
+        },
+        auditPolicy: { apiVersion: 'audit.k8s.io/v1', kind: 'Policy', rules: { level: 'Metadata' } },
+      },
+      controllerManager: imageOf('controller-manager'),
+      proxy: imageOf('proxy'),
+      scheduler: imageOf('scheduler'),
+      discovery: { enabled: true, registries: { kubernetes: { disabled: true } } },
+    },
+  };
+}
