@@ -30,8 +30,12 @@ export function summarizeImport({ result }: ImportCandidate) {
       'address' in each ? `${each.kind} ${String(each.address)}`.trim() : each.kind,
     ),
     unknown: (topology.checks.unknown ?? []).map(({ fact }) => fact),
-    leftOut: (topology.checks.leftOut ?? []).map(
-      ({ kind, about, place }) => `${kind} ${about ?? place}`,
+    leftOut: (topology.checks.leftOut ?? []).flatMap(({ kind, about, place }) =>
+      kind === 'export' ? [] : `${kind} ${about ?? place}`,
+    ),
+    /** The other entries of `checks.leftOut`: the keys whose settings an export would lose. */
+    lostKeys: (topology.checks.leftOut ?? []).flatMap(({ kind, about = '' }) =>
+      kind === 'export' ? about : [],
     ),
     notes: notes.map((note) => renderMessage(note, 'en')).join('\n'),
     /** The rule id of each error and warning, or its message id for `lb/imported-fault`. */

@@ -1,5 +1,7 @@
+import { canonicalIp } from '../../../design/model/network/ip.ts';
 import { isEndpointName } from '../../../design/commands/table/list-names.ts';
 import type { ConfigNote, Fact, HostReference, HostFact, VirtualAddressFact } from '../facts.ts';
+import { isLoopback } from '../text/address-port.ts';
 import { rolesByNameNote } from '../text/notes.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { hostRoleOfName, roleOfName, type ConfigRole } from '../text/role-of-name.ts';
@@ -188,19 +190,31 @@ function flagLoopbackBalancers(facts: readonly Fact[]): readonly Fact[] {
 
 /**
  * Picks the API endpoint from the certificate names that belong to no host: the VIP, the only such
- * name, or the one that hosts use to join.
+ * name, or the one that hosts use to join. A single DNS name beside the VIP stands for it, unless
+ * hosts join at the VIP's address.
  */
 function withEndpointFromSans(facts: readonly Fact[]): readonly Fact[] {
   if (!facts.some((fact) => fact.kind === 'cluster' && fact.possibleEndpoints)) return facts;
   const evidence = new Evidence(facts);
   const joined = new Set(evidence.clusters.map(({ joinsAt }) => joinsAt));
+  const certified = new Set([
+    ...evidence.clusters.flatMap(({ possibleEndpoints = [] }) => possibleEndpoints),
+    ...evidence.machines.flatMap(({ certificateNames = [] }) => certificateNames),
+  ]);
+  const [vipName, ...otherNames] = [...certified].filter(
+    (each) => !canonicalIp(each) && !isLoopback(each) && !evidence.findHost(each),
+  );
+  const isVipNamed =
+    otherNames.length === 0 &&
+    [...certified].some((each) => evidence.virtual.has(each) && !joined.has(each));
   return facts.map((fact) => {
     if (fact.kind !== 'cluster' || fact.possibleEndpoints === undefined) return fact;
     const { endpointPort: _, ...others } = fact;
     const open = fact.possibleEndpoints.filter((each) => evidence.findHost(each) === undefined);
     const endpoint =
       evidence.virtual.size > 0
-        ? open.find((each) => evidence.virtual.has(each))
+        ? (open.find((each) => isVipNamed && each === vipName) ??
+          open.find((each) => evidence.virtual.has(each)))
         : open.find((each) => open.length === 1 || joined.has(each));
     return endpoint === undefined ? others : { ...fact, settings: { ...fact.settings, endpoint } };
   });

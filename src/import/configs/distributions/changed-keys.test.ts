@@ -63,10 +63,10 @@ describe('the pod network of an import', () => {
     ['cni: none', 'cni: none'],
     ['cni: canal', 'cni: canal'],
   ])('stays with RKE2’s %s', async (line, expected) => {
-    const { topology, leftOut, alarms } = await importFiles(servers('rke2', line));
+    const { topology, lostKeys, alarms } = await importFiles(servers('rke2', line));
     expect(exported(topology, 'rke2/config.yaml').replaceAll('"', '')).toContain(`${expected}\n`);
     expect(exported(topology, 'README.md')).not.toContain('helm ');
-    expect([leftOut, alarms]).toEqual([[], []]);
+    expect([lostKeys, alarms]).toEqual([[], []]);
   });
 
   it.each([
@@ -75,18 +75,15 @@ describe('the pod network of an import', () => {
     [k0sctl('{network: {provider: custom}}'), 'k0sctl.yaml', 'provider: custom'],
     [k0sctl('{network: {provider: calico}}'), 'k0sctl.yaml', 'provider: calico'],
   ])('stays with another installer (%#)', async (files, path, expected) => {
-    const { topology, leftOut } = await importFiles(files);
+    const { topology, lostKeys } = await importFiles(files);
     expect(exported(topology, path)).toContain(expected);
-    expect(leftOut).toEqual([]);
+    expect(lostKeys).toEqual([]);
   });
 });
 
 describe('keys that the export would drop or change', () => {
   it.each([
-    [
-      servers('rke2', 'profile: hunter2\naudit-policy-file: /hunter2'),
-      'profile audit-policy-file',
-    ],
+    [servers('rke2', 'profile: hunter2\naudit-policy-file: /hunter2'), 'profile audit-policy-file'],
     [servers('k3s', 'data-dir: /hunter2\ndisable: [hunter2]'), 'data-dir disable'],
     [servers('k3s', 'node-label: [team=hunter2]\netcd-arg: [v=hunter2]'), 'node-label etcd-arg'],
     [{ 'cp-1/install.sh': 'k3s server --cluster-init --disable hunter2' }, 'disable'],
@@ -104,7 +101,7 @@ describe('keys that the export would drop or change', () => {
     ],
   ])('are named without their values (%#)', async (files, keys) => {
     const design = await importFiles(files);
-    expect(design.leftOut).toEqual(keys.split(' ').map((key) => `export ${key}`));
+    expect(design.lostKeys).toEqual(keys.split(' '));
     expect(JSON.stringify(design)).not.toContain('hunter2');
     for (const download of ['configs', 'installer'] as const) {
       const [beforeSteps] = exported(design.topology, 'README.md', download).split(/^1\. /m);
@@ -124,9 +121,27 @@ describe('keys that the export would drop or change', () => {
     const design = await importFiles(
       servers('k3s', 'token: hunter2\nagent-token: hunter2\nwrite-kubeconfig-mode: "0644"'),
     );
-    expect(design.leftOut).toEqual([]);
+    expect(design.topology.checks.leftOut).toBeUndefined();
     expect(design.notes).toMatch(/token, agent-token, write-kubeconfig-mode/);
     expect(JSON.stringify(design)).not.toContain('hunter2');
+  });
+
+  it('are found in a config.yaml that only its path identifies', async () => {
+    const design = await importFiles({
+      ...servers('rke2', ''),
+      'cp-1/etc/rancher/rke2/config.yaml': 'token: hunter2\ncni: cilium\nprofile: cis\n',
+      'box/etc/rancher/rke2/config.yaml': 'selinux: true\n',
+    });
+    expect(design).toMatchObject({ leftOut: ['host box'], alarms: [] });
+    expect(design.lostKeys).toEqual(['profile', 'selinux']);
+    expect(design.masters).toHaveLength(3);
+  });
+
+  it('never become markup or control characters', async () => {
+    const more = '"a <b>\\n# c\\e[31m": 1\nloop: &a [*a, *a]\nselinux:';
+    const { topology, lostKeys } = await importFiles(servers('k3s', more));
+    expect(lostKeys).toEqual([expect.stringMatching(/^a <b> # c\P{Cc}+$/u), 'loop', 'selinux']);
+    expect(exported(topology, 'README.md')).toContain(`\`${lostKeys[0]}\``);
   });
 
   it('include a taint that the export adds', async () => {
@@ -135,7 +150,7 @@ describe('keys that the export would drop or change', () => {
       'agent-1/config.yaml': 'server: https://10.0.0.100:6443\nnode-ip: 10.0.0.21\n',
     });
     expect(design.topology.checks.changedKeys).toContain('node-taint');
-    expect(design.leftOut).toEqual([]);
+    expect(design.topology.checks.leftOut).toBeUndefined();
   });
 
   it('do not include those in config.yaml.d, which the copy leaves alone', async () => {

@@ -12,13 +12,14 @@ import { message, type Localized } from '../../../design/model/message.ts';
 import { limits } from '../../../design/model/topology.ts';
 import { groupBy } from '../../../design/model/utils/group-by.ts';
 import { buildSite, type SiteHost } from '../../../design/site/site.ts';
+import { plainText } from '../../../format/text.ts';
 import type { ImportedDesign } from '../../importer.ts';
 import { withLeftOut } from '../../left-out.ts';
 import type { Fact, StatedKeys } from '../facts.ts';
 import { isLoopback, shortName } from '../text/address-port.ts';
 import { hostListReader } from './host-lists.ts';
 import { rancherReader } from './rancher.ts';
-import type { KeyValue } from './stated-keys.ts';
+import { isNoProxy, type KeyValue } from './stated-keys.ts';
 import { talosReader } from './talos.ts';
 import { keysOfAccess, usualKeysOf } from './usual-keys.ts';
 
@@ -26,7 +27,12 @@ const alsoChanged: Localized = {
   en: 'An export would drop, change or add {keys}. Check that before you use its files on this cluster.',
 };
 
-const readers = { k3s: rancherReader, rke2: rancherReader, talos: talosReader, k0s: hostListReader };
+const readers = {
+  k3s: rancherReader,
+  rke2: rancherReader,
+  talos: talosReader,
+  k0s: hostListReader,
+};
 
 type Stated = StatedKeys & { readonly file: string };
 
@@ -52,8 +58,8 @@ export function withChangedKeys(design: ImportedDesign, facts: readonly Fact[]):
   const known = new Set(hosts.flatMap(({ name, addresses }) => [name, ...addresses]));
   const changes = [...groupBy(nodes, distributions[id].fileOf)].flatMap(([path, [at]]) => {
     const isMaster = (at.controlPlane ?? at.etcd) !== undefined;
-    const shared = (byHost.get('any') ?? []).filter(({ host }) =>
-      host?.roles.length ? host.roles.includes('worker') !== isMaster : (host?.isPattern ?? true),
+    const shared = (byHost.get('any') ?? []).filter(
+      ({ host }) => !host?.roles.length || host.roles.includes('worker') !== isMaster,
     );
     const before = [...(byHost.get(at) ?? []), ...shared];
     if (before.length === 0) return [];
@@ -116,26 +122,39 @@ function changesBetween(
   usual: readonly KeyValue[],
   known: ReadonlySet<string>,
 ): Change[] {
-  const [old, written] = [before, after].map((all) => all.flatMap(({ values }) => values));
-  const [had, has] = [lookupOf(old ?? [], usual), lookupOf(written ?? [], usual)];
+  const written = after.flatMap(({ values }) => values);
+  const had = lookupOf(
+    before.flatMap(({ values }) => values),
+    usual,
+  );
+  const has = lookupOf(written, usual);
   const branches = new Set(
-    [...usual, ...(written ?? [])].flatMap(([path]) => path.map((_, at) => idOf(path.slice(0, at + 1)))),
+    [...usual, ...written].flatMap(([path]) => path.map((_, at) => idOf(path.slice(0, at + 1)))),
   );
   // Names a section that the export lacks as a whole, and not each key in it.
   const nameOf = (path: readonly string[]): string => {
     const end = path.findIndex((_, at) => !branches.has(idOf(path.slice(0, at + 1))));
-    return path.slice(0, end < 0 ? undefined : end + 1).join('.').slice(0, 100);
+    return printedName(path.slice(0, end < 0 ? undefined : end + 1));
   };
-  const lost = before.flatMap(({ values, file, staysOnHost }) =>
+  const lost = before.flatMap(({ values, file, staysOnHost, hasOtherForm }) =>
     (staysOnHost ? [] : values.filter((each) => !has(each))).map(([path, value]) => {
       const key = path.join('.');
-      const isOwnName = /(?:-san|sans)$/i.test(key) && (known.has(value) || isLoopback(value));
-      return { name: nameOf(path), lostIn: isOwnName || keysOfAccess.test(key) ? undefined : file };
+      const isOwnName =
+        /(?:-san|sans|^advertise-address)$/i.test(key) && (known.has(value) || isLoopback(value));
+      return {
+        name: hasOtherForm ? printedName(path.slice(0, 2)) : nameOf(path),
+        lostIn: isOwnName || keysOfAccess.test(key) ? undefined : file,
+      };
     }),
   );
-  const added = before.some(({ hasOtherForm }) => hasOtherForm) ? [] : (written ?? []);
-  return [...lost, ...added.filter((each) => !had(each)).map(([path]) => ({ name: nameOf(path) }))];
+  // Only the cluster's own addresses are added to `no_proxy`.
+  const added = before.some(({ hasOtherForm }) => hasOtherForm)
+    ? []
+    : written.filter((each) => !had(each) && !isNoProxy(each[0]));
+  return [...lost, ...added.map(([path]) => ({ name: nameOf(path) }))];
 }
+
+const printedName = (path: readonly string[]): string => plainText(path.join('.')).slice(0, 100);
 
 const idOf = (path: readonly string[]): string => JSON.stringify(path);
 

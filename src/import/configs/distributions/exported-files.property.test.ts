@@ -46,7 +46,10 @@ function roundTripSummary(design: Topology, hasName: boolean) {
     endpoint:
       endpoint.endpoint?.kind === 'node-proxy' ? 'proxy' : hasName ? endpoint.host : endpoint.drawn,
     port: endpoint.port,
-    leftOut: (design.checks.leftOut ?? []).map(({ kind, about }) => `${kind} ${about}`),
+    // `changed-keys.property.test.ts` checks the kind `export`.
+    leftOut: (design.checks.leftOut ?? []).flatMap(({ kind, about }) =>
+      kind === 'export' ? [] : `${kind} ${about}`,
+    ),
     verdict: [intact.api, tolerates.host?.tolerated],
   };
 }

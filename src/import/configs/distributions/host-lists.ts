@@ -15,8 +15,8 @@ import { isAddressPlaceholder } from '../text/placeholder.ts';
 import { FileNotes } from '../text/notes.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
 import { builtInProxyFact } from './built-in-proxy.ts';
-import { k0sFacts } from './k0s.ts';
-import { keysOfDocument, type KeyValue } from './stated-keys.ts';
+import { k0sFacts, k0sKeysOf, k0sVipInterface } from './k0s.ts';
+import { keysOfDocument } from './stated-keys.ts';
 import { talosReader } from './talos.ts';
 
 const texts = localizedTexts({
@@ -36,6 +36,9 @@ interface ListedHost {
   readonly roles: Roles;
   readonly labels?: readonly string[];
   readonly isRemoved?: boolean;
+  /** Its addresses as a node, one for each IP family. */
+  readonly nodeIps?: readonly string[];
+  readonly device?: string | undefined;
   /** The VIPs that it can hold, if the file states them for each host. */
   readonly vips?: readonly string[];
 }
@@ -69,13 +72,17 @@ const lists: readonly HostList[] = [
       itemsAt(document, 'spec', 'hosts').map((host) => {
         const role = textAt(host, 'role') ?? '';
         const ways = ['ssh', 'openSSH', 'winRM'].map((way) => textAt(host, way, 'address'));
+        const flagValues = (pattern: RegExp): string[] =>
+          itemsAt(host, 'installFlags').flatMap(
+            (flag) => pattern.exec(flag.text() ?? '')?.[1]?.split(',') ?? [],
+          );
         return {
           line: host.line,
           at: textAt(host, 'privateAddress') ?? ways.find((way) => way !== undefined),
           name: textAt(host, 'hostname'),
-          labels: itemsAt(host, 'installFlags').flatMap(
-            (flag) => /^--labels[= ]["']?([^"' ]+)/.exec(flag.text() ?? '')?.[1]?.split(',') ?? [],
-          ),
+          labels: flagValues(/^--labels[= ]["']?([^"' ]+)/),
+          nodeIps: flagValues(/--node-ip=([^"' ]+)/).flatMap((each) => canonicalIp(each) ?? []),
+          device: role.includes('controller') ? k0sVipInterface(document) : undefined,
           // `reset: true` makes k0sctl remove the host. Source: k0sproject/k0sctl, README.md,
           // “spec.hosts[*].reset”.
           isRemoved: textAt(host, 'reset') === 'true',
@@ -95,11 +102,7 @@ const lists: readonly HostList[] = [
         [textAt(network, key), isDual ? textAt(network, 'dualStack', `IPv6${key}`) : ''].join(),
       );
     },
-    keys: (document) => ({
-      values: keysOfDocument(document).map(
-        ([path, value]): KeyValue => [path, path.at(-1) === 'version' ? value.replace(/^v/, '') : value],
-      ),
-    }),
+    keys: (document) => ({ values: k0sKeysOf(document) }),
     isStacked: false,
     more: k0sFacts,
   },
@@ -272,18 +275,24 @@ function installerFileFacts(
     if (isRemoved)
       notes.leaveOut(line, 'removed', at === undefined || isLoopback(at) ? (name ?? at) : at);
   const kept = hosts.filter(({ isRemoved }) => !isRemoved);
-  const machines = kept.map(({ line, at, name, roles, labels, vips }): HostFact => ({
-    kind: 'machine',
-    at: { file, line },
-    // Ignores a loopback address, which is an SSH port forward on the user's computer.
-    machine: toHostReference(
-      at === undefined || isLoopback(at) ? '' : at,
-      ...(name === undefined ? [] : [name]),
-    ),
-    roles,
-    ...(vips && { statesVip: true }),
-    ...locationFromLabelPairs(labels),
-  }));
+  const machines = kept.map(
+    ({ line, at, name, roles, labels, vips, nodeIps = [], device }): HostFact => {
+      // Ignores a loopback address, which is an SSH port forward on the user's computer.
+      const { names, addresses } = toHostReference(
+        at === undefined || isLoopback(at) ? '' : at,
+        ...(name === undefined ? [] : [name]),
+      );
+      return {
+        kind: 'machine',
+        at: { file, line },
+        machine: { names, addresses: [...new Set([...addresses, ...nodeIps])] },
+        roles,
+        ...(vips && { statesVip: true }),
+        ...(device !== undefined && { settings: { interface: device } }),
+        ...locationFromLabelPairs(labels),
+      };
+    },
+  );
   const at = { file, line: document.line };
   const masters = machines.filter(({ roles }) => roles.includes('control-plane'));
   const endpoint = list.endpoint(document) ?? '';

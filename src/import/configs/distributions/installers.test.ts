@@ -100,7 +100,10 @@ ${[1, 2, 3].map((n) => `    - {role: controller, ssh: {address: 10.0.0.1${n}}}`)
     async (storage) => {
       const design = await k0s(`{storage: ${storage}}`);
       expect(design.unknown).toContain('etcd-placement');
-      expect(design.topology.checks.leftOut).toMatchObject([{ kind: 'setting' }]);
+      expect(design.topology.checks.leftOut).toMatchObject([
+        { kind: 'setting' },
+        { kind: 'export' },
+      ]);
     },
   );
 });

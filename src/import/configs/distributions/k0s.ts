@@ -2,16 +2,23 @@ import { canonicalIp } from '../../../design/model/network/ip.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
 import { podNetworkForPlugin } from '../../../design/site/network-plugin.ts';
 import { urlHost } from '../../../design/site/site.ts';
+import { isInterfaceName } from '../../../design/site/usable.ts';
 import { proxySettingsOf } from '../kubernetes/containerd.ts';
 import { etcdFlagSettings, etcdFactFromUrls } from '../etcd/etcd-options.ts';
 import type { Fact, FileLine } from '../facts.ts';
-import { readPort, extraArgs, keptExtraArgs, unlessPlaceholder } from '../kubernetes/kubernetes-values.ts';
+import {
+  readPort,
+  extraArgs,
+  keptExtraArgs,
+  unlessPlaceholder,
+} from '../kubernetes/kubernetes-values.ts';
 import { isLoopback } from '../text/address-port.ts';
 import { FileNotes } from '../text/notes.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { isAddressPlaceholder } from '../text/placeholder.ts';
 import { textAt, itemsAt, type ConfigValue } from '../text/yaml-file.ts';
 import { builtInProxyFact } from './built-in-proxy.ts';
+import { keysOfDocument, type KeyValue } from './stated-keys.ts';
 
 const texts = localizedTexts({
   vip: 'k0s moves the VIP {address} between the masters with its own keepalived. The design shows it as a VIP on the masters.',
@@ -123,6 +130,28 @@ function readK0sDatastore(
           settings: etcdFlagSettings(extraArgs(storage?.at('etcd', 'extraArgs'))),
         },
   ];
+}
+
+/** All values of k0sctl.yaml, without the hosts that it removes. */
+export function k0sKeysOf(document: ConfigValue): KeyValue[] {
+  const hosts = itemsAt(document, 'spec', 'hosts')
+    .filter((host) => textAt(host, 'reset') !== 'true')
+    .flatMap((host) => keysOfDocument(host, ['spec', 'hosts']));
+  const others = keysOfDocument(document)
+    .filter(([path]) => path[1] !== 'hosts')
+    .map(([path, value]): KeyValue => [
+      path,
+      path[2] === 'version' ? value.replace(/^v/, '') : value,
+    ]);
+  return [...hosts, ...others];
+}
+
+/** The network interface on which the masters hold the VIP, if the file names one. */
+export function k0sVipInterface(document: ConfigValue): string | undefined {
+  const network = document.at('spec', 'k0s', 'config', 'spec', 'network');
+  const [instance] = itemsAt(network, 'controlPlaneLoadBalancing', 'keepalived', 'vrrpInstances');
+  const name = textAt(instance, 'interface');
+  return name !== undefined && isInterfaceName(name) ? name : undefined;
 }
 
 function readK0sVip(

@@ -3,13 +3,18 @@ import type { ConfigValue } from '../text/yaml-file.ts';
 /** A value of a config, with the keys that lead to it. Each item of a list is one entry. */
 export type KeyValue = readonly [path: readonly string[], value: string];
 
+export const isNoProxy = (path: readonly string[]): boolean =>
+  /^no_proxy$/i.test(path.at(-1) ?? '');
+
 /** Lists all values in `data`. An empty list or mapping has none. */
 export function flattenKeys(
   data: unknown,
   path: readonly string[] = [],
   parents: readonly unknown[] = [],
 ): KeyValue[] {
-  if (typeof data !== 'object') return data === undefined ? [] : [[path, String(data)]];
+  if (data === undefined) return [];
+  if (typeof data !== 'object')
+    return (isNoProxy(path) ? String(data).split(',') : [String(data)]).map((each) => [path, each]);
   // A YAML alias can refer to its own parent.
   if (parents.includes(data)) return [[path, '']];
   return Object.entries(data ?? {}).flatMap(([key, value]) =>

@@ -31,7 +31,9 @@ export function usualKeysOf(id: DistributionId, cluster: Cluster): KeyValue[] {
     'secrets-encryption': id === 'rke2',
     'disable-etcd': false,
     'disable-apiserver': false,
-    ...(id === 'rke2' ? { cni: 'canal' } : { 'flannel-backend': 'vxlan', 'https-listen-port': 6443 }),
+    ...(id === 'rke2'
+      ? { cni: 'canal' }
+      : { 'flannel-backend': 'vxlan', 'https-listen-port': 6443 }),
   });
 }
 
@@ -55,7 +57,9 @@ function k0sDefaults(podCIDR?: string, serviceCIDR?: string) {
     metadata: { name: 'k0s' },
     spec,
   };
-  return { spec: { hosts: { ssh: { user: 'root', port: 22 } }, k0s: { dynamicConfig: false, config } } };
+  return {
+    spec: { hosts: { ssh: { user: 'root', port: 22 } }, k0s: { dynamicConfig: false, config } },
+  };
 }
 
 /** What `talosctl gen config` 1.12 writes, to which the README applies the exported patches. */
@@ -99,7 +103,11 @@ function generatedByTalosctl(cluster: Cluster, podSubnets?: string, serviceSubne
             exemptions: { namespaces: 'kube-system' },
           },
         },
-        auditPolicy: { apiVersion: 'audit.k8s.io/v1', kind: 'Policy', rules: { level: 'Metadata' } },
+        auditPolicy: {
+          apiVersion: 'audit.k8s.io/v1',
+          kind: 'Policy',
+          rules: { level: 'Metadata' },
+        },
       },
       controllerManager: imageOf('controller-manager'),
       proxy: imageOf('proxy'),
