@@ -80,8 +80,10 @@ it.each(['k3s', 'rke2'] as const)('keeps or names each key of each %s server', a
         const { changedKeys = [], leftOut } = topology.checks;
         for (const [at, settings] of servers.entries()) {
           const written = parse(files[pathOf(at)]!);
-          for (const [key, value] of Object.entries(settings))
-            if (asText(written[key]) !== asText(value)) expect(changedKeys).toContain(key);
+          const lost = Object.keys(settings).filter(
+            (key) => asText(written[key]) !== asText(settings[key]),
+          );
+          expect(changedKeys).toEqual(expect.arrayContaining(lost));
         }
         expect(changedKeys).not.toContain('node-ip');
         expect(JSON.stringify([changedKeys, leftOut])).not.toContain('secret');

@@ -15,11 +15,11 @@ import { buildSite, type SiteHost } from '../../../design/site/site.ts';
 import { plainText } from '../../../format/text.ts';
 import type { ImportedDesign } from '../../importer.ts';
 import { withLeftOut } from '../../left-out.ts';
-import type { Fact, StatedKeys } from '../facts.ts';
+import type { Fact, StatedKeys, KeyValue } from '../facts.ts';
 import { isLoopback, shortName } from '../text/address-port.ts';
 import { hostListReader } from './host-lists.ts';
 import { rancherReader } from './rancher.ts';
-import { isNoProxy, type KeyValue } from './stated-keys.ts';
+import { isNoProxy } from './stated-keys.ts';
 import { talosReader } from './talos.ts';
 import { keysOfAccess, usualKeysOf } from './usual-keys.ts';
 

@@ -5,7 +5,7 @@ import { urlHost } from '../../../design/site/site.ts';
 import { isInterfaceName } from '../../../design/site/usable.ts';
 import { proxySettingsOf } from '../kubernetes/containerd.ts';
 import { etcdFlagSettings, etcdFactFromUrls } from '../etcd/etcd-options.ts';
-import type { Fact, FileLine } from '../facts.ts';
+import type { Fact, FileLine, KeyValue } from '../facts.ts';
 import {
   readPort,
   extraArgs,
@@ -18,7 +18,7 @@ import { omitUndefined } from '../text/omit-undefined.ts';
 import { isAddressPlaceholder } from '../text/placeholder.ts';
 import { textAt, itemsAt, type ConfigValue } from '../text/yaml-file.ts';
 import { builtInProxyFact } from './built-in-proxy.ts';
-import { keysOfDocument, type KeyValue } from './stated-keys.ts';
+import { keysOfDocument } from './stated-keys.ts';
 
 const texts = localizedTexts({
   vip: 'k0s moves the VIP {address} between the masters with its own keepalived. The design shows it as a VIP on the masters.',

@@ -1,7 +1,5 @@
+import type { KeyValue } from '../facts.ts';
 import type { ConfigValue } from '../text/yaml-file.ts';
-
-/** A value of a config, with the keys that lead to it. Each item of a list is one entry. */
-export type KeyValue = readonly [path: readonly string[], value: string];
 
 export const isNoProxy = (path: readonly string[]): boolean =>
   /^no_proxy$/i.test(path.at(-1) ?? '');

@@ -5,7 +5,7 @@ import { isInterfaceName } from '../../../design/site/usable.ts';
 import { podNetworkForPlugin } from '../../../design/site/network-plugin.ts';
 import { anyRegistry, parseRegistryMirror } from '../../../design/site/registry-mirrors.ts';
 import { proxySettingsOf } from '../kubernetes/containerd.ts';
-import type { ConfigReader, Fact, HostFact } from '../facts.ts';
+import type { ConfigReader, Fact, HostFact, KeyValue } from '../facts.ts';
 import {
   readKubernetesVersion,
   readPort,
@@ -24,7 +24,7 @@ import { unrenderedTemplateError } from '../text/template.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
 import { builtInProxyFact } from './built-in-proxy.ts';
 import { fromJsonPatch } from './json-patch.ts';
-import { keysOfDocument, type KeyValue } from './stated-keys.ts';
+import { keysOfDocument } from './stated-keys.ts';
 
 const nothing: Localized = {
   en: 'This part of a Talos configuration names no host. Import the whole configuration of each host.',

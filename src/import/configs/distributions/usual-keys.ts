@@ -1,7 +1,8 @@
 /** What keeps the comparison in `changed-keys.ts` short. A key that is missing here is reported. */
 import { installers, type DistributionId } from '../../../design/model/control-plane/installer.ts';
 import type { Cluster } from '../../../design/model/topology.ts';
-import { flattenKeys, type KeyValue } from './stated-keys.ts';
+import type { KeyValue } from '../facts.ts';
+import { flattenKeys } from './stated-keys.ts';
 
 /**
  * The keys for secrets, logins and the first start. The README's steps set them anew, so their loss
