@@ -119,7 +119,7 @@ describe('keys that the export would drop or change', () => {
 
   it('include tokens and the mode of the kubeconfig, which leave the import complete', async () => {
     const design = await importFiles(
-      servers('k3s', 'token: hunter2\nagent-token: hunter2\nwrite-kubeconfig-mode: "0644"'),
+      servers('k3s', 'token: hunter2\nagent-token: $TOKEN\nwrite-kubeconfig-mode: "0644"'),
     );
     expect(design.topology.checks.leftOut).toBeUndefined();
     expect(design.notes).toMatch(/token, agent-token, write-kubeconfig-mode/);

@@ -13,7 +13,7 @@ export const keysOfAccess = new RegExp(
     /(?:agent-)?token(?:-file)?|(?:write-)?kubeconfig-mode|server|cluster-init/,
     /(?:machine|cluster|cluster\.etcd)\.(?:token|ca|id|secret\w*|aggregatorCA|serviceAccount)/,
     /machine\.install\.(?:disk|image)|(?:nodes\.)?installDisk|talosVersion/,
-    /metadata|spec\.hosts\.(?:ssh|openSSH|uploadBinary)|.*\.authPass/,
+    /metadata|spec\.hosts\.(?:ssh|openSSH|uploadBinary)|spec\.k0s\.[\w.]{0,100}\.authPass/,
   ]
     .map(({ source }) => source)
     .join('|')})(?:\\.|$)`,

@@ -23,7 +23,9 @@ const probes = ['7', '192.0.2.7', 'v1.7.7', 'http', 'true'];
  */
 const mostProbed = 20;
 
-const factsAsJson = (reading: ConfigReading): string => JSON.stringify(reading.ok && reading.facts);
+/** Without `keys`, which hold every value of a file, also those that the design does not use. */
+const factsAsJson = (reading: ConfigReading): string =>
+  JSON.stringify(reading.ok && reading.facts.map((fact) => ({ ...fact, keys: undefined })));
 
 /**
  * Reports unset variables that affect the import. It substitutes each of `probes` and checks
