@@ -1,7 +1,8 @@
 import type { InstallerId } from '../../../design/model/control-plane/installer.ts';
 import { canonicalIp } from '../../../design/model/network/ip.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import type { ConfigReader, Fact, HostFact, FileLine } from '../facts.ts';
+import { podNetworkForPlugin } from '../../../design/site/network-plugin.ts';
+import type { ConfigReader, Fact, HostFact, FileLine, StatedKeys } from '../facts.ts';
 import {
   unlessPlaceholder,
   readKubernetesVersion,
@@ -14,7 +15,8 @@ import { isAddressPlaceholder } from '../text/placeholder.ts';
 import { FileNotes } from '../text/notes.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
 import { builtInProxyFact } from './built-in-proxy.ts';
-import { k0sFacts } from './k0s.ts';
+import { k0sFacts, k0sKeysOf, k0sVipInterface } from './k0s.ts';
+import { keysOfDocument } from './stated-keys.ts';
 import { talosReader } from './talos.ts';
 
 const texts = localizedTexts({
@@ -34,6 +36,9 @@ interface ListedHost {
   readonly roles: Roles;
   readonly labels?: readonly string[];
   readonly isRemoved?: boolean;
+  /** Its addresses as a node, one for each IP family. */
+  readonly nodeIps?: readonly string[];
+  readonly device?: string | undefined;
   /** The VIPs that it can hold, if the file states them for each host. */
   readonly vips?: readonly string[];
 }
@@ -51,8 +56,12 @@ interface HostList {
   readonly networks?: (document: ConfigValue) => readonly (string | undefined)[];
   /** Whether the masters run etcd although the file has no etcd role. */
   readonly isStacked: boolean;
+  readonly keys?: (document: ConfigValue) => StatedKeys;
   readonly more?: (document: ConfigValue, at: FileLine, notes: FileNotes) => readonly Fact[];
 }
+
+const usedOfTalhelper =
+  /^(?:clusterName|kubernetesVersion|endpoint|cluster(?:Pod|Svc)Nets|cniConfig\.name|nodes\.(?:hostname|ipAddress|controlPlane)|\w+\.networkInterfaces\.(?:vip\.ip|dhcp))$/;
 
 const lists: readonly HostList[] = [
   {
@@ -63,13 +72,17 @@ const lists: readonly HostList[] = [
       itemsAt(document, 'spec', 'hosts').map((host) => {
         const role = textAt(host, 'role') ?? '';
         const ways = ['ssh', 'openSSH', 'winRM'].map((way) => textAt(host, way, 'address'));
+        const flagValues = (pattern: RegExp): string[] =>
+          itemsAt(host, 'installFlags').flatMap(
+            (flag) => pattern.exec(flag.text() ?? '')?.[1]?.split(',') ?? [],
+          );
         return {
           line: host.line,
           at: textAt(host, 'privateAddress') ?? ways.find((way) => way !== undefined),
           name: textAt(host, 'hostname'),
-          labels: itemsAt(host, 'installFlags').flatMap(
-            (flag) => /^--labels[= ]["']?([^"' ]+)/.exec(flag.text() ?? '')?.[1]?.split(',') ?? [],
-          ),
+          labels: flagValues(/^--labels[= ]["']?([^"' ]+)/),
+          nodeIps: flagValues(/--node-ip=([^"' ]+)/).flatMap((each) => canonicalIp(each) ?? []),
+          device: role.includes('controller') ? k0sVipInterface(document) : undefined,
           // `reset: true` makes k0sctl remove the host. Source: k0sproject/k0sctl, README.md,
           // “spec.hosts[*].reset”.
           isRemoved: textAt(host, 'reset') === 'true',
@@ -82,10 +95,14 @@ const lists: readonly HostList[] = [
     version: (document) => textAt(document, 'spec', 'k0s', 'version'),
     endpoint: (document) =>
       textAt(document, 'spec', 'k0s', 'config', 'spec', 'api', 'externalAddress'),
-    networks: (document) =>
-      ['podCIDR', 'serviceCIDR'].map((key) =>
-        textAt(document, 'spec', 'k0s', 'config', 'spec', 'network', key),
-      ),
+    networks: (document) => {
+      const network = document.at('spec', 'k0s', 'config', 'spec', 'network');
+      const isDual = textAt(network, 'dualStack', 'enabled') === 'true';
+      return ['podCIDR', 'serviceCIDR'].map((key) =>
+        [textAt(network, key), isDual ? textAt(network, 'dualStack', `IPv6${key}`) : ''].join(),
+      );
+    },
+    keys: (document) => ({ values: k0sKeysOf(document) }),
     isStacked: false,
     more: k0sFacts,
   },
@@ -145,6 +162,14 @@ const lists: readonly HostList[] = [
           .map((each) => each.text())
           .join(),
       ),
+    keys: (document) => ({
+      values: keysOfDocument(document).filter(([path]) => !usedOfTalhelper.test(path.join('.'))),
+      hasOtherForm: true,
+    }),
+    more: (document, at) => {
+      const podNetwork = podNetworkForPlugin('talos', textAt(document, 'cniConfig', 'name'));
+      return podNetwork === undefined ? [] : [{ kind: 'cluster', at, settings: { podNetwork } }];
+    },
     isStacked: true,
   },
   {
@@ -250,18 +275,24 @@ function installerFileFacts(
     if (isRemoved)
       notes.leaveOut(line, 'removed', at === undefined || isLoopback(at) ? (name ?? at) : at);
   const kept = hosts.filter(({ isRemoved }) => !isRemoved);
-  const machines = kept.map(({ line, at, name, roles, labels, vips }): HostFact => ({
-    kind: 'machine',
-    at: { file, line },
-    // Ignores a loopback address, which is an SSH port forward on the user's computer.
-    machine: toHostReference(
-      at === undefined || isLoopback(at) ? '' : at,
-      ...(name === undefined ? [] : [name]),
-    ),
-    roles,
-    ...(vips && { statesVip: true }),
-    ...locationFromLabelPairs(labels),
-  }));
+  const machines = kept.map(
+    ({ line, at, name, roles, labels, vips, nodeIps = [], device }): HostFact => {
+      // Ignores a loopback address, which is an SSH port forward on the user's computer.
+      const { names, addresses } = toHostReference(
+        at === undefined || isLoopback(at) ? '' : at,
+        ...(name === undefined ? [] : [name]),
+      );
+      return {
+        kind: 'machine',
+        at: { file, line },
+        machine: { names, addresses: [...new Set([...addresses, ...nodeIps])] },
+        roles,
+        ...(vips && { statesVip: true }),
+        ...(device !== undefined && { settings: { interface: device } }),
+        ...locationFromLabelPairs(labels),
+      };
+    },
+  );
   const at = { file, line: document.line };
   const masters = machines.filter(({ roles }) => roles.includes('control-plane'));
   const endpoint = list.endpoint(document) ?? '';
@@ -279,6 +310,7 @@ function installerFileFacts(
         podSubnets: subnetsOf(pods),
         serviceSubnets: subnetsOf(services),
       }),
+      ...(list.keys && { keys: list.keys(document) }),
     },
     ...(list.isStacked
       ? [

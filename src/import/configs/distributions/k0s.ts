@@ -1,14 +1,24 @@
 import { canonicalIp } from '../../../design/model/network/ip.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
+import { podNetworkForPlugin } from '../../../design/site/network-plugin.ts';
+import { urlHost } from '../../../design/site/site.ts';
+import { isInterfaceName } from '../../../design/site/usable.ts';
+import { proxySettingsOf } from '../kubernetes/containerd.ts';
 import { etcdFlagSettings, etcdFactFromUrls } from '../etcd/etcd-options.ts';
-import type { Fact, FileLine } from '../facts.ts';
-import { readPort, optionsToKeep, extraArgs } from '../kubernetes/kubernetes-values.ts';
+import type { Fact, FileLine, KeyValue } from '../facts.ts';
+import {
+  readPort,
+  extraArgs,
+  keptExtraArgs,
+  unlessPlaceholder,
+} from '../kubernetes/kubernetes-values.ts';
 import { isLoopback } from '../text/address-port.ts';
 import { FileNotes } from '../text/notes.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { isAddressPlaceholder } from '../text/placeholder.ts';
 import { textAt, itemsAt, type ConfigValue } from '../text/yaml-file.ts';
 import { builtInProxyFact } from './built-in-proxy.ts';
+import { keysOfDocument } from './stated-keys.ts';
 
 const texts = localizedTexts({
   vip: 'k0s moves the VIP {address} between the masters with its own keepalived. The design shows it as a VIP on the masters.',
@@ -29,7 +39,6 @@ export function k0sFacts(document: ConfigValue, at: FileLine, notes: FileNotes):
     spec?.at('network', 'controlPlaneLoadBalancing'),
     spec?.at('network', 'nodeLocalLoadBalancing'),
   ];
-  const apiServerOptions = optionsToKeep(extraArgs(spec?.at('api', 'extraArgs')));
   for (const [part, known] of [
     [vip, 'Keepalived'],
     [proxy, 'EnvoyProxy'],
@@ -44,13 +53,31 @@ export function k0sFacts(document: ConfigValue, at: FileLine, notes: FileNotes):
     itemsAt(document, 'spec', 'hosts').some((host) => textAt(host, 'role') === 'worker');
   return [
     readK0sApiSettings(spec?.at('api'), at),
-    ...(apiServerOptions.length > 0
-      ? [{ kind: 'cluster', at, settings: { apiServerOptions } } as const]
-      : []),
+    { kind: 'cluster', at, settings: readK0sSettings(spec, itemsAt(document, 'spec', 'hosts')[0]) },
     ...readK0sDatastore(storage, lineOf(storage), notes),
     ...(textAt(vip, 'enabled') === 'true' ? readK0sVip(vip, lineOf(vip), notes, isBypassed) : []),
     ...(textAt(proxy, 'enabled') === 'true' ? [builtInProxyFact(lineOf(proxy))] : []),
   ];
+}
+
+/** A design has one login and one HTTP proxy, so they are those of the first `host`. */
+function readK0sSettings(spec: ConfigValue | undefined, host: ConfigValue | undefined) {
+  const [user, address, port] = ['user', 'address', 'port'].map((key) =>
+    textAt(host, 'ssh', 'bastion', key),
+  );
+  return omitUndefined({
+    apiServerOptions: keptExtraArgs(spec?.at('api')),
+    controllerManagerOptions: keptExtraArgs(spec?.at('controllerManager')),
+    schedulerOptions: keptExtraArgs(spec?.at('scheduler')),
+    podNetwork: podNetworkForPlugin('k0s', textAt(spec, 'network', 'provider')),
+    dnsDomain: unlessPlaceholder(textAt(spec, 'network', 'clusterDomain')),
+    sshUser: unlessPlaceholder(textAt(host, 'ssh', 'user')),
+    sshPort: readPort(textAt(host, 'ssh', 'port')),
+    sshJumpHost: unlessPlaceholder(
+      address && `${user ? `${user}@` : ''}${urlHost(address)}${port ? `:${port}` : ''}`,
+    ),
+    ...proxySettingsOf((name) => textAt(host, 'environment', name.toUpperCase())),
+  });
 }
 
 /**
@@ -103,6 +130,28 @@ function readK0sDatastore(
           settings: etcdFlagSettings(extraArgs(storage?.at('etcd', 'extraArgs'))),
         },
   ];
+}
+
+/** All values of k0sctl.yaml, without the hosts that it removes. */
+export function k0sKeysOf(document: ConfigValue): KeyValue[] {
+  const hosts = itemsAt(document, 'spec', 'hosts')
+    .filter((host) => textAt(host, 'reset') !== 'true')
+    .flatMap((host) => keysOfDocument(host, ['spec', 'hosts']));
+  const others = keysOfDocument(document)
+    .filter(([path]) => path[1] !== 'hosts')
+    .map(([path, value]): KeyValue => [
+      path,
+      path[2] === 'version' ? value.replace(/^v/, '') : value,
+    ]);
+  return [...hosts, ...others];
+}
+
+/** The network interface on which the masters hold the VIP, if the file names one. */
+export function k0sVipInterface(document: ConfigValue): string | undefined {
+  const network = document.at('spec', 'k0s', 'config', 'spec', 'network');
+  const [instance] = itemsAt(network, 'controlPlaneLoadBalancing', 'keepalived', 'vrrpInstances');
+  const name = textAt(instance, 'interface');
+  return name !== undefined && isInterfaceName(name) ? name : undefined;
 }
 
 function readK0sVip(

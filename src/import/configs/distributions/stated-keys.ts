@@ -1,0 +1,27 @@
+import type { KeyValue } from '../facts.ts';
+import type { ConfigValue } from '../text/yaml-file.ts';
+
+export const isNoProxy = (path: readonly string[]): boolean =>
+  /^no_proxy$/i.test(path.at(-1) ?? '');
+
+/** Lists all values in `data`. An empty list or mapping has none. */
+export function flattenKeys(
+  data: unknown,
+  path: readonly string[] = [],
+  parents: readonly unknown[] = [],
+): KeyValue[] {
+  if (data === undefined) return [];
+  if (typeof data !== 'object')
+    return (isNoProxy(path) ? String(data).split(',') : [String(data)]).map((each) => [path, each]);
+  // A YAML alias can refer to its own parent.
+  if (parents.includes(data)) return [[path, '']];
+  return Object.entries(data ?? {}).flatMap(([key, value]) =>
+    flattenKeys(value, Array.isArray(data) ? path : [...path, key], [...parents, data]),
+  );
+}
+
+/** Like {@link flattenKeys}. If the document has too many aliases, it lists only the top keys. */
+export function keysOfDocument(document: ConfigValue, path: readonly string[] = []): KeyValue[] {
+  const data = document.data() ?? Object.fromEntries(document.entries().map(([key]) => [key, '']));
+  return flattenKeys(data, path);
+}
