@@ -66,6 +66,9 @@ if etcdctl ${noneEncrypted} >/dev/null; then echo 'not noticed'; fi
 $keys decrypt; restart; rewrite
 etcdctl ${noneEncrypted} >/dev/null
 say decrypted
+etcdctl put /registry/configmaps/default/own k8s:enc:aescbc:v1:key:text >/dev/null
+if etcdctl ${noneEncrypted} >/dev/null; then echo 'a ConfigMap is not noticed'; fi
+if etcdctl --no-such-flag ${noneEncrypted} >/dev/null 2>&1; then echo 'an error is not noticed'; fi
 `;
 
 describeWith(['etcdctl', 'namespaces'], 'the encryption of Secrets', () => {

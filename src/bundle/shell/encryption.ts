@@ -54,12 +54,17 @@ export function rewriteSecrets(master: SiteHost): string {
   return retryCommand(onHost(master, `names=$(${get} name) && { [ -z "$names" ] || ${rewrite}; }`));
 }
 
-/** Arguments of `etcdctl`, and a filter that counts Secrets by how they are stored. */
-export const countSecrets =
-  'get /registry/secrets/ --prefix --print-value-only | tr -d "\\0" | grep -aoE "^k8s(:enc:[a-z]+)?" | sort | uniq -c';
+const countByStorage = (prefix: string): string =>
+  `get ${prefix} --prefix --print-value-only | tr -d "\\0" | grep -aoE "^k8s(:enc:[a-z]+)?" | sort | uniq -c`;
 
-/** Arguments of `etcdctl`, and a filter that fails if any Secret is encrypted. */
-export const noneEncrypted = `${countSecrets} | awk "{ print } /enc/ { found = 1 } END { exit found }"`;
+/** Arguments of `etcdctl`, and a filter that counts Secrets by how they are stored. */
+export const countSecrets = countByStorage('/registry/secrets/');
+
+/**
+ * Arguments of `etcdctl`, and a filter that fails if any object is encrypted, or if etcd lists none.
+ * An operator's config can encrypt other resources than Secrets.
+ */
+export const noneEncrypted = `--command-timeout=5m ${countByStorage('/registry/')} | awk "{ print } /enc/ { found = 1 } END { exit found || !NR }"`;
 
 /** Arguments of `etcdctl`, and a filter that fails if any Secret is not encrypted. */
 export const allEncrypted = `${countSecrets} | awk "{ print } !/enc/ { found = 1 } END { exit found }"`;

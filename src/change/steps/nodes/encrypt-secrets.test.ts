@@ -38,7 +38,7 @@ it('writes Secrets in plain text before the API servers lose the key', () => {
 });
 
 it('keeps Secrets readable when the key moves to another file', () => {
-  const { titles, steps } = planWithTexts(
+  const { plan, titles, steps } = planWithTexts(
     designWith({ apiServerOptions: [own] }),
     designWith({ encryptSecrets: true }),
   );
@@ -51,6 +51,8 @@ it('keeps Secrets readable when the key moves to another file', () => {
   ]);
   expect(steps('decrypt-secrets')[0]?.run).toContain('In `/etc/own/keys.yaml` on every master');
   expect(steps('decrypt-secrets')[0]?.run).not.toContain('encryption.sh');
+  const step = plan.steps.find(({ kind }) => kind === 'decrypt-secrets');
+  expect(new Set(step?.changes.flatMap(({ files }) => files))).toEqual(new Set([own.value]));
 });
 
 it('says that the API of a single master does not respond for a while', () => {

@@ -1,6 +1,12 @@
 import { restartApiServers } from '../../../bundle/procedures/restart.ts';
 import { withEtcdctl, etcdctlOf } from '../../../bundle/shell/etcd-members.ts';
-import { stepCommands, stepText, byHand, stepReminder } from '../../../bundle/shell/step.ts';
+import {
+  stepCommands,
+  stepText,
+  byHand,
+  failureHint,
+  stepReminder,
+} from '../../../bundle/shell/step.ts';
 import { message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { encryptionFileOf, encryptionFile } from '../../../design/site/api-server-settings.ts';
@@ -14,6 +20,7 @@ import {
 import { onHost } from '../../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../../design/site/site.ts';
 import type { PlanItem } from '../../change-plan.ts';
+import { changesOnHosts } from '../../output/step-changes.ts';
 import type { PlanDraft } from '../../plan-draft.ts';
 import { livingMasters } from '../../cluster-state/living-hosts.ts';
 import { workingEtcdMember } from '../../cluster-state/etcd-members.ts';
@@ -43,6 +50,7 @@ export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
     kind: 'decrypt-secrets',
     title: message({ en: 'Store Secrets without encryption' }),
     hosts: masters.map(({ host }) => host.id),
+    changes: changesOnHosts(masters, [from]),
     away: oneMasterDownScenarios(masters),
     run: [
       stepText({
@@ -65,7 +73,15 @@ export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
       ),
     ],
     check: [
-      stepText({ en: 'No Secret is encrypted. Otherwise do not go on, but run the step again.' }),
+      stepText({
+        en: 'Nothing in etcd is encrypted. Otherwise do not go on, but run the step again.',
+      }),
+      failureHint(
+        {
+          en: 'If `{from}` lists other resources than Secrets, give them `identity: {}` as the first provider too. Restart the API servers, and write those resources again, such as with `kubectl get configmaps -A -o json | kubectl replace -f -`.',
+        },
+        { from },
+      ),
       ...secretStorageChecks(draft, noneEncrypted),
     ],
     undo: [
@@ -114,7 +130,7 @@ export function encryptSecrets(draft: PlanDraft, { to }: KeyChange): void {
     kind: 'encrypt-secrets',
     title: message({ en: 'Encrypt all Secrets' }),
     hosts: masters.map(({ host }) => host.id),
-    ...(isOwn && { away: oneMasterDownScenarios(masters) }),
+    ...(isOwn && { changes: changesOnHosts(masters, [to]), away: oneMasterDownScenarios(masters) }),
     run: [
       stepText({
         en: 'The API servers encrypt only what they write. So every Secret is written again.',
