@@ -134,6 +134,14 @@ it('lets the company sign the authorities before kubeadm looks for them', () => 
   expect(bundleOf(designWith({})).file('RUNBOOK.md')).not.toContain('kubernetes-ca');
 });
 
+it.each([true, false])('asks for a policy only if the bundle has none: %s', (auditLog) => {
+  const apiServerOptions = [
+    { name: 'audit-policy-file', value: '/etc/kubernetes/audit-policy.yaml' },
+  ];
+  const { notes } = bundleOf(designWith({ auditLog, apiServerOptions }));
+  expect(notes.join().includes('does not create')).toBe(!auditLog);
+});
+
 it('encrypts Secrets with a key that only the masters have', () => {
   const { file } = bundleOf(designWith({ encryptSecrets: true }));
   expect(file('kubeadm/init.yaml')).toContain('value: /etc/kubernetes/pki/encryption.yaml');

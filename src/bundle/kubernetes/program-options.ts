@@ -1,3 +1,4 @@
+import { isBundledFile } from '../../design/site/api-server-settings.ts';
 import { isPrintable } from '../../format/text.ts';
 import { YamlMapping, type YamlValue } from '../../format/yaml.ts';
 import { message, type Message } from '../../design/model/message.ts';
@@ -63,7 +64,7 @@ export function controlPlaneFlagNotes(cluster: Cluster): Message[] {
           ? []
           : [message(texts.notMounted, { program, option, path: value })];
       }
-      if (!fileOptions.has(option)) return [];
+      if (!fileOptions.has(option) || isBundledFile(cluster, value)) return [];
       const text = plainPath.test(value) ? texts.fileNeeded : texts.notMounted;
       return [message(text, { program, option, path: value })];
     }),

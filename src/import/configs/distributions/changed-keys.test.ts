@@ -81,9 +81,16 @@ describe('the pod network of an import', () => {
   });
 });
 
+it('keeps the path of RKE2’s audit policy', async () => {
+  const line = 'audit-policy-file: /etc/rancher/rke2/audit.yaml';
+  const { topology, lostKeys } = await importFiles(servers('rke2', line));
+  expect(exported(topology, 'config.yaml').match(/.*audit.*/g)).toEqual([line]);
+  expect(lostKeys).toEqual([]);
+});
+
 describe('keys that the export would drop or change', () => {
   it.each([
-    [servers('rke2', 'profile: hunter2\naudit-policy-file: /hunter2'), 'profile audit-policy-file'],
+    [servers('rke2', 'profile: hunter2\nselinux: hunter2'), 'profile selinux'],
     [servers('k3s', 'data-dir: /hunter2\ndisable: [hunter2]'), 'data-dir disable'],
     [servers('k3s', 'node-label: [team=hunter2]\netcd-arg: [v=hunter2]'), 'node-label etcd-arg'],
     [{ 'cp-1/install.sh': 'k3s server --cluster-init --disable hunter2' }, 'disable'],
