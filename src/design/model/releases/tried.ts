@@ -54,6 +54,7 @@ const earlierRun = (release: string) => ({ release, isEarlier: true }) as const;
 /** Add only a cluster that has run and passed, because the README of each bundle relies on this list. */
 export const playedClusters: readonly PlayedCluster[] = [
   { ...current, design: 'default', traits: ['vip', 'haproxy', 'flannel'] },
+  { ...current, design: 'audited', traits: ['encryption', 'audit-log'] },
   { ...fromReadme, design: 'tutorial', traits: ['vip', 'haproxy', 'flannel'] },
   { ...fromReadme, design: 'nginx-external-etcd', traits: ['vip', 'nginx', 'external-etcd'] },
   { ...fromReadme, design: 'node-proxies', traits: ['node-proxy'] },
