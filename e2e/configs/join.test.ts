@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle, type Unpacked } from './bundles.ts';
 import { describeWith, inNetns } from './tools.ts';
@@ -35,7 +35,7 @@ describeWith(['namespaces'], 'join.sh', () => {
     unpacked.remove();
   });
 
-  const onMaster = (script: string) =>
+  const onMaster = (script: string, root = overlay) =>
     inNetns(
       `mkdir -p /run/bin /etc/kubernetes/manifests; rm -f /var/log/kubeadm-join.log
 cat >/run/bin/kubeadm <<'END'
@@ -43,7 +43,7 @@ ${kubeadm}END
 chmod +x /run/bin/kubeadm; PATH=/run/bin:$PATH
 values() { echo '${values}'; }
 ${script}`,
-      { overlay },
+      { overlay: root },
     );
 
   it('goes on if the connection breaks, and a second run waits for its end', async () => {
@@ -102,6 +102,22 @@ cat $policy
       expect(stdout).toBe(`${kept}\n`);
     },
   );
+
+  it('does not join without a file that a flag names', async () => {
+    const apiServerOptions = [{ name: 'oidc-ca-file', value: '/etc/corp/ca.crt' }];
+    const own = unpackBundle(
+      topology().stacked(2).kubeVip('10.0.0.9').cluster({ apiServerOptions }).build(),
+    );
+    onTestFinished(() => own.remove());
+    const { stdout } = await onMaster(
+      `touch /run/go
+values | /etc/kubernetes/kubeadm/join.sh 2>&1 || ls /run/calls 2>/dev/null || echo 'no join'
+install -D /dev/null /etc/corp/ca.crt
+values | /etc/kubernetes/kubeadm/join.sh >/dev/null; cat /run/calls`,
+      own.root(own.hosts.find(({ name }) => name === 'master-2')!),
+    );
+    expect(stdout).toMatch(/needs \/etc\/corp\/ca\.crt.*\nno join\nkubeadm join\n$/);
+  });
 
   it('stops kubeadm if it is stopped itself', async () => {
     const { stdout } = await onMaster(`

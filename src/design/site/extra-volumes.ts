@@ -101,6 +101,36 @@ export function importedVolumes({ kubeadm }: Cluster, part: string): readonly Fi
   return Array.isArray(volumes) ? volumes.filter(isRecord) : [];
 }
 
+const withoutEndSlash = (path: unknown): string => String(path).replace(/\/$/, '');
+
+/** The paths on a master that the volumes and flags of the control plane need. */
+export function neededPaths(cluster: Cluster): { readonly path: string; readonly flag?: string }[] {
+  return Object.values(controlPlanePrograms).flatMap(({ options, part }) => {
+    const volumes = importedVolumes(cluster, part).map(
+      ({ hostPath, mountPath, pathType, readOnly }) => ({
+        path: withoutEndSlash(hostPath),
+        mount: withoutEndSlash(mountPath),
+        // The kubelet creates a folder for logs, but an empty one that is only read is of no use.
+        isNeeded: readOnly === true || !String(pathType).endsWith('OrCreate'),
+      }),
+    );
+    const files = cluster[options].flatMap(({ name: flag, value }) => {
+      const volume = volumes.find(({ mount }) => `${value}/`.startsWith(`${mount}/`));
+      if (!fileOptions.has(flag) && !(volume && /(?<!log)-file$/.test(flag))) return [];
+      return { flag, path: volume ? volume.path + value.slice(volume.mount.length) : value };
+    });
+    return [...volumes.filter(({ isNeeded }) => isNeeded), ...files];
+  });
+}
+
+/** The files of `neededPaths` that flags name, and that kubeadm cannot have made. */
+export function ownFilesOfFlags(cluster: Cluster): string[] {
+  const paths = neededPaths(cluster).flatMap(({ path, flag }) => (flag ? path : []));
+  return [...new Set(paths)].filter(
+    (path) => plainPath.test(path) && !path.startsWith(certificates),
+  );
+}
+
 export function folderOf(path: string): string {
   return path.slice(0, Math.max(0, path.lastIndexOf('/')));
 }
