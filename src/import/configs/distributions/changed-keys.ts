@@ -53,7 +53,11 @@ export function withChangedKeys(design: ImportedDesign, facts: readonly Fact[]):
   const { hosts } = buildSite(index);
   const nodes = hosts.filter((at) => files.has(distributions[id].fileOf(at)));
   const hostOf = hostFinder(hosts);
-  const byHost = groupBy(stated, (each) => hostOf(each) ?? 'any');
+  // The file of a host that the import has left out says nothing about the others.
+  const byHost = groupBy(
+    stated,
+    (each) => hostOf(each) ?? (each.host?.machine.addresses.length ? 'left out' : 'any'),
+  );
   const usual = usualKeysOf(id, topology.cluster);
   const known = new Set(hosts.flatMap(({ name, addresses }) => [name, ...addresses]));
   const changes = [...groupBy(nodes, distributions[id].fileOf)].flatMap(([path, [at]]) => {
