@@ -138,7 +138,7 @@ it.each(['Übersicht', 'cluster(prod)', 'my cluster', 'a[1] {b} 50% #2 & c'])(
       `${page}.adoc`,
     ]);
     const source = /<img src="([^"]+)"/.exec(program('asciidoctor', ['-o', '-', `${page}.adoc`]));
-    expect(err).toContain(`Wrote ${page}.adoc\nWrote ${decodeURIComponent(source?.[1] ?? '')}\n`);
+    expect(err).toContain(`Wrote ${page}.adoc\nWrote ${decodeURIComponent(source?.[1] ?? '')}. It`);
     program('asciidoctor-pdf', ['-o', 'page.pdf', `${page}.adoc`], { LC_ALL: 'C.UTF-8' });
     expect(program('pdftotext', ['page.pdf', '-'])).toContain('master-1');
   },

@@ -9,12 +9,15 @@ import { viewNames } from '../render/view-arguments.ts';
 const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
 const { at, quorate } = folderWithDesign(design);
 
+const wroteWithDesign = (file: string): string =>
+  `Wrote ${file}. It includes the whole design, with all addresses. Add --no-design to leave that out.\n`;
+
 describe('quorate render', () => {
   it('writes every format by file extension, and reads the pictures again', async () => {
     for (const extension of ['svg', 'png', 'pdf', 'html', 'adoc']) {
       const file = at(`out.${extension}`);
       const written = await quorate('render', at('ha.topology.json'), '--view', 'etcd', '-o', file);
-      expect(written).toEqual({ status: 0, out: '', err: `Wrote ${file}\n` });
+      expect(written).toEqual({ status: 0, out: '', err: wroteWithDesign(file) });
       const read = await quorate('import', file, '-o', at(`${extension}.topology.json`));
       expect(read.status).toBe(0);
       expect(readFileSync(at(`${extension}.topology.json`), 'utf8')).toBe(writeDocument(design));
@@ -82,7 +85,7 @@ describe('quorate render --view canvas', () => {
   it('writes pictures that open as the same design', async () => {
     for (const extension of ['svg', 'png', 'pdf', 'html']) {
       const file = at(`out.${extension}`);
-      expect(await render('-o', file)).toEqual({ status: 0, out: '', err: `Wrote ${file}\n` });
+      expect(await render('-o', file)).toEqual({ status: 0, out: '', err: wroteWithDesign(file) });
       const { status, out } = await quorate('diff', at('ha.topology.json'), file);
       expect({ status, out }).toEqual({ status: 0, out: 'No differences\n' });
       expect((await render('-o', file, '--theme', 'dark')).status).toBe(0);
@@ -101,7 +104,7 @@ describe('quorate render --view canvas', () => {
   ])('writes a %s page %s that refers to the picture beside it', async (format, file, text) => {
     const args = ['--format', format, '-o', at(file)];
     const picture = at(file.replace(/\w+$/, 'svg'));
-    expect((await render(...args)).err).toBe(`Wrote ${at(file)}\nWrote ${picture}\n`);
+    expect((await render(...args)).err).toBe(`Wrote ${at(file)}\n${wroteWithDesign(picture)}`);
     expect(readFileSync(at(file), 'utf8')).toMatch(text);
     expect((await quorate('diff', at('ha.topology.json'), picture)).status).toBe(0);
     expect((await render(...args, '--no-workers')).status).toBe(0);
