@@ -31,15 +31,23 @@ const defaults =
 const ingress = 'frontend ingress\n bind :8080\n http-request return status 204\n';
 const userFile = '/etc/haproxy/conf.d/ingress.cfg';
 
-/** Runs HAProxy with the command lines of its installed unit, and logs each reload and restart. */
+/**
+ * Runs HAProxy with the command lines of its unit, and logs each reload and restart. `edit` adds
+ * `$option` as the reader does.
+ */
 const systemctl = String.raw`#!/bin/sh
-unit=/lib/systemd/system/haproxy.service
+unit=/etc/systemd/system/haproxy.service
+[ -e $unit ] || unit=/run/haproxy.service
 eval "$(sed -n 's/^Environment=/export /p' $unit)"
-. /etc/default/haproxy
+! grep -q ^EnvironmentFile $unit || . /etc/default/haproxy
 runs() { [ -s /run/haproxy.pid ]; }
 start() { mkdir -p /run/haproxy; eval "$(sed -n 's/^ExecStart=//p' $unit | sed 's/-Ws/-W -D/')" >/dev/null; }
 case $* in
-    'cat haproxy') cat $unit ;;
+    'show -p MainPID --value haproxy') cat /run/haproxy.pid ;;
+    'edit --full haproxy')
+        edited=$(sed '/^Exec.*=[^ ]*haproxy /s|$| '"$option|" $unit)
+        mkdir -p /etc/systemd/system; echo "$edited" >/etc/systemd/system/haproxy.service
+        ;;
     is-active*) runs ;;
     'start haproxy') runs || start ;;
     'restart haproxy' | reload*haproxy)
@@ -54,6 +62,7 @@ esac
 /** `serves PORT` waits for an answer. `refused COMMAND` fails if the command passes, or reloads. */
 const helpers = `set -e
 PATH=$PWD/bin:$PATH
+cp /lib/systemd/system/haproxy.service /run
 serves() { curl -fs --retry 20 --retry-delay 1 --retry-all-errors "localhost:$1"; }
 refused() { : >/run/log; if ("$@") >said 2>&1; then return 1; fi; grep -q ingress.cfg said; [ ! -s /run/log ]; }
 spoil() { echo ' bnid :8081' >>${userFile}; }
@@ -83,33 +92,57 @@ const withUserFile = {
 };
 
 describeWith(['namespaces', 'haproxy', 'curl'], 'a user’s own HAProxy section', () => {
-  it('survives two exports after the README’s order, and stops the README if it is broken', async () => {
-    const first = exported(design(3), 'configs');
-    const readme = first.find((file) => file.path === 'README.md')!.content;
-    const codeIn = (title: string) => {
-      const section = readme.split('### ').find((each) => each.startsWith(title))!;
-      const spans = Array.from(section.matchAll(/`([^`]+)`/g), ([, code = '']) => code);
-      return spans.filter((code) => code.includes(' '));
-    };
-    const [create, check, isLoaded, setting, restart] = codeIn('Keep your own sections');
+  const first = exported(design(3), 'configs');
+  const pageOf = (name: string) => first.find((file) => file.path === name)!.content;
+  const codeIn = (title: string) => {
+    const section = pageOf('OPERATIONS.md')
+      .split('### ')
+      .find((each) => each.startsWith(title))!;
+    const spans = Array.from(section.matchAll(/`([^`]+)`/g), ([, code = '']) => code);
+    return spans.filter((code) => code.includes(' '));
+  };
+  const [create, check, countOptions, edit, option, restart] = codeIn('Keep your own sections');
+  const oldConfig = {
+    'root/etc/haproxy/haproxy.cfg': `${defaults}listen api\n bind :6443\n${ingress}`,
+  };
+  const moveSection = `${create}
+    printf '${defaults}${ingress}' >${userFile}
+    sed -i '/^frontend ingress/,$d' /etc/haproxy/haproxy.cfg
+    ${check}
+    [ "$(${countOptions})" != 0 ] || option='${option}' ${edit}
+    ${restart}; serves 8080`;
+
+  it.each([
+    ['reads no environment file', 'sed -i /^EnvironmentFile/d /run/haproxy.service'],
+    ['has the option in EXTRAOPTS', `echo 'EXTRAOPTS="${option}"' >/etc/default/haproxy`],
+    ['has the option itself', `sed -i 's|-f $CONFIG|& ${option}|' /run/haproxy.service`],
+  ])('is loaded once after the steps are repeated, if the unit %s', async (_, prepare) => {
+    const result = await onBalancer(
+      'lb-1',
+      oldConfig,
+      `${prepare}; ${create}; systemctl start haproxy; serves 8080
+      ${moveSection}
+      ${moveSection}
+      tr '\\0' '\\n' </proc/$(cat /run/haproxy.pid)/cmdline | grep -c conf.d`,
+    );
+    expect(result).toMatchObject({ status: 0, stdout: expect.stringMatching(/\n1\n$/) });
+  });
+
+  it('survives two exports after those steps, and stops the README if it is broken', async () => {
     const [, reload] = codeIn('Update a load balancer');
-    const { block } = readmeSteps(readme).find(({ title }) => title.includes('Validate'))!;
+    const steps = readmeSteps(pageOf('README.md'));
+    const { block } = steps.find(({ title }) => title.includes('Validate'))!;
     const result = await onBalancer(
       'lb-1',
       {
         ...inFolder('first', first),
         ...inFolder('second', exported(design(5), 'configs')),
-        'root/etc/haproxy/haproxy.cfg': `${defaults}listen api\n bind :6443\n${ingress}`,
+        ...oldConfig,
         'start.sh': inOpenShell('/run/shell', block!),
         'reload.sh': reload!,
       },
       `systemctl start haproxy; serves 8080
-      ${create}
-      printf '${defaults}${ingress}' >${userFile}
-      sed -i '/^frontend ingress/,$d' /etc/haproxy/haproxy.cfg
-      ${check}
-      ${isLoaded} || echo '${setting}' >>/etc/default/haproxy
-      ${restart}; serves 8080
+      ${moveSection}
       sh first/tools/copy.sh lb-1; sh start.sh; serves 8404/alive; serves 8080
       sh second/tools/copy.sh lb-1
       spoil; refused sh start.sh; refused sh reload.sh

@@ -3,14 +3,14 @@ import { promisedOutput, readmeSteps } from '../../../src/testing/outputs/readme
 import { configFilesOf } from './readme-install.ts';
 import { readWholeDesign } from './whole.ts';
 
-const readmeOfDesign = (name: string): string =>
-  configFilesOf(readWholeDesign(name)).files.find(({ path }) => path === 'README.md')?.content ??
-  '';
+const readmeOfDesign = (name: string, page = 'README.md'): string =>
+  configFilesOf(readWholeDesign(name)).files.find(({ path }) => path === page)?.content ?? '';
 
 it.each(['tutorial', 'nginx-external-etcd'])(
-  'the README that the lab types for %s',
+  'the pages that the lab types for %s',
   async (name) => {
-    const withoutVersion = readmeOfDesign(name).replace(/^<!--.*\n\n/, '');
+    const pages = [readmeOfDesign(name), readmeOfDesign(name, 'OPERATIONS.md')];
+    const withoutVersion = pages.map((page) => page.replace(/^<!--.*\n\n/, '')).join('\n');
     await expect(withoutVersion).toMatchFileSnapshot(`readme-texts/${name}.txt`);
   },
 );

@@ -44,9 +44,9 @@ export function promisedOutput({ outcome }: TypedStep): string[] {
 
 export const isCopyStep = ({ title }: TypedStep): boolean => title.includes('Copy the files.');
 
-/** The README's task for Ansible, in a playbook for all hosts. */
-export function readmePlaybook(readme: string): string {
-  const [, task = ''] = /^```yaml\n(.*?)\n```$/ms.exec(readme) ?? [];
+/** The tasks in `OPERATIONS.md`, in a playbook for all hosts. */
+export function ansiblePlaybook(operations: string): string {
+  const [, task = ''] = /^```yaml\n(.*?)\n```$/ms.exec(operations) ?? [];
   return `- hosts: all\n  gather_facts: false\n  tasks:\n${task.replaceAll(/^/gm, '    ')}\n`;
 }
 

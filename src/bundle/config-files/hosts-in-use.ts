@@ -1,0 +1,100 @@
+/** The section of `OPERATIONS.md` on how a host keeps its own settings when the files are copied. */
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { joinWithAnd, joinWithOr } from '../../design/model/wording/join-list.ts';
+import type { Site } from '../../design/site/site.ts';
+import { heading, type BlockPart } from '../../report/blocks/block.ts';
+import { inlineCode, joinSentences } from '../../report/blocks/inline.ts';
+import type { BundleFile } from '../exporter.ts';
+import { containerdConfigPath, containerdDropInFolder } from '../kubernetes/containerd.ts';
+import { haproxyConfPath, haproxyUserFolder } from '../load-balancer/haproxy.ts';
+import { balancerNames, balancerServicesOn } from './balancer-steps.ts';
+import { linkToOperations } from './operations-page.ts';
+import type { NumberOf } from './placed-steps.ts';
+
+const texts = localizedTexts({
+  title: 'Hosts that are already in use',
+  intro: 'Step {copy} replaces whole files, so take care of your own settings before you run it.',
+  sectionsTitle: 'Keep your own sections of a load balancer',
+  folder:
+    'Keep your own HAProxy sections, such as an ingress, in {folder}. Quorate checks that folder, but never writes to it. Before you copy, follow these steps on one load balancer at a time, and begin with a standby:',
+  create: 'Create the folder with {command}.',
+  move: 'Move your sections from `haproxy.cfg` to {file}. Begin that file with a copy of your `defaults` section, because your sections would otherwise get the defaults of the API.',
+  check: 'Check both paths with {command}.',
+  isLoaded: 'While HAProxy is running, check whether it loads the folder: {command}.',
+  turnOn:
+    'Only if that prints `0`, run {command}. In each line that begins with `Exec` and runs `haproxy`, add {option} at the end, unless the line already has it.',
+  restart:
+    'A reload does not load a new folder, and a restart ends this host’s open connections. Run {command}, and then test your sections.',
+  others:
+    '**If you have your own sections for {programs}, add them to the files in {folders} after each export, before you copy.**',
+  newHost:
+    'A new load balancer lacks your file in `conf.d`, so set it up before clients can reach that host.',
+  containerdTitle: 'Customise containerd',
+  containerd:
+    'Every copy replaces {file}. Keep your own settings in {dropIn}, and begin that file with `version = 2`. Registry mirrors belong in `/etc/containerd/certs.d`. To apply a change on a running cluster, repeat step {number} on one host at a time.',
+});
+
+export const linkToHostsInUse = (): Message => linkToOperations(texts.title);
+
+export function hostsInUseSection(
+  site: Site,
+  written: readonly BundleFile[],
+  numberOf: NumberOf,
+): BlockPart {
+  const hasBalancers = site.loadBalancers.some((at) => balancerServicesOn(at, written).length > 0);
+  const number = numberOf('containerd');
+  return (
+    (hasBalancers || number > 0) && [
+      heading(2, texts.title),
+      message(texts.intro, { copy: numberOf('copy') }),
+      hasBalancers && ownSectionsSection(site, written),
+      number > 0 && [
+        heading(3, texts.containerdTitle),
+        message(texts.containerd, {
+          file: inlineCode(containerdConfigPath),
+          dropIn: inlineCode(`${containerdDropInFolder}/NAME.toml`),
+          number,
+        }),
+      ],
+    ]
+  );
+}
+
+function ownSectionsSection(site: Site, written: readonly BundleFile[]): BlockPart {
+  const servicesOn = site.loadBalancers.map((at) => balancerServicesOn(at, written));
+  const hasHaproxy = servicesOn.flat().includes('haproxy');
+  const others = servicesOn.map((services) => services.filter((name) => name !== 'haproxy'));
+  const folders = site.loadBalancers.filter((_, at) => others[at]?.length);
+  const run = (text: (typeof texts)['create'], command: string, more = {}) =>
+    message(text, { command: inlineCode(command), ...more });
+  const steps = [
+    run(texts.create, `mkdir -p ${haproxyUserFolder}`),
+    message(texts.move, { file: inlineCode(`${haproxyUserFolder}/ingress.cfg`) }),
+    run(texts.check, `haproxy -c -f ${haproxyConfPath} -f ${haproxyUserFolder}`),
+    // The process knows, whether the option comes from the unit or from an environment file.
+    run(
+      texts.isLoaded,
+      'grep -c conf.d /proc/$(systemctl show -p MainPID --value haproxy)/cmdline',
+    ),
+    // The edited copy of the unit also hides a later unit of the package that has the option.
+    run(texts.turnOn, 'systemctl edit --full haproxy', {
+      option: inlineCode(`-f ${haproxyUserFolder}`),
+    }),
+    run(texts.restart, 'systemctl restart haproxy'),
+  ];
+  return [
+    heading(3, texts.sectionsTitle),
+    hasHaproxy && [
+      message(texts.folder, { folder: inlineCode(haproxyUserFolder) }),
+      { kind: 'list', items: steps, numbered: true },
+    ],
+    joinSentences(
+      folders.length > 0 &&
+        message(texts.others, {
+          programs: joinWithOr(balancerNames(others.flat())),
+          folders: joinWithAnd(folders.map(({ folder }) => inlineCode(folder))),
+        }),
+      hasHaproxy && texts.newHost,
+    ),
+  ];
+}
