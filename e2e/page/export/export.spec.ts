@@ -33,7 +33,7 @@ test('a picture shows what was chosen, and is copied', async ({ designer }) => {
   await dialog.root.getByText(label('export:picture.options')).click();
   await dialog.root.getByRole('checkbox', namedBy('export:picture.parts.addresses')).click();
   await expect.poll(() => dialog.svg()).not.toContain('10.0.0.29');
-  await dialog.root.getByRole('button', namedBy('export:picture.copy')).click();
+  await dialog.button('picture').click();
   const kinds = (): Promise<string[]> =>
     designer.page.evaluate(async () =>
       (await navigator.clipboard.read()).flatMap(({ types }) => types),
@@ -84,12 +84,52 @@ for (const [kind, address, warning] of [
     const zip = await started;
     expect(zip.suggestedFilename()).toBe('shop-configs-draft.zip');
     expect((await bytesOf(zip)).equals(ofFiles)).toBe(true);
+    await new ExportDriver(page).showMore();
     const second = page.waitForEvent('download');
     await root.getByRole('button', { name: 'Download Install scripts' }).click();
     expect((await second).suggestedFilename()).toBe('shop-draft.zip');
     expect((await bytesOf(await second)).includes('RUNBOOK.md')).toBe(true);
   });
 }
+
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 390, height: 844 },
+])
+  test(`at ${viewport.width} px, the four outputs are in view, and stay put while the zip loads`, async ({
+    unopened: designer,
+  }) => {
+    const { page } = designer;
+    await designer.startFrom('stacked-3-zones');
+    const { text } = await designer.saveFile();
+    await designer.press('new-design');
+    const content = text.replace('"10.0.0.22"', '"10.0.0.999"').replace('stacked-3-zones', 'shop');
+    await designer.openFiles({ name: 'shop.topology.json', content });
+    await expect(designer.designName).toHaveText('shop');
+    await page.setViewportSize(viewport);
+    // Records the layout after every change of the dialog, and so also before the zip has loaded.
+    const layouts = await page.evaluateHandle(() => {
+      const seen = new Set<string>();
+      new MutationObserver(() => {
+        const buttons = document.querySelectorAll<HTMLElement>('[role=dialog] button:has(svg)');
+        const places = Array.from(buttons, ({ offsetLeft, offsetTop }) => [offsetLeft, offsetTop]);
+        if (places.length > 4) seen.add(places.join(' '));
+      }).observe(document.body, { subtree: true, childList: true });
+      return seen;
+    });
+    await designer.press('export');
+    const dialog = new ExportDriver(page);
+    await expect(dialog.root).toContainText(label('files:next.broken'));
+    for (const shown of [
+      dialog.root.getByRole('button', namedBy('files:downloadDraft')),
+      ...(['mermaid', 'picture', 'design'] as const).map((way) => dialog.button(way)),
+      dialog.preview,
+      dialog.root.getByText(label('export:picture.withDesign')),
+      dialog.root.getByText(label('export:more.name')).last(),
+    ])
+      await expect(shown).toBeInViewport({ ratio: 1 });
+    expect(await layouts.evaluate((seen) => [...seen])).toHaveLength(1);
+  });
 
 test('every picture and page opens again as the same design', async ({ designer }) => {
   const dialog = await exported(designer);

@@ -1,7 +1,7 @@
 import type { Download, Locator, Page } from '@playwright/test';
 import { label, namedBy, startingWith } from '../labels.ts';
 
-type Way = 'mermaid' | 'page' | 'document' | 'firewall' | 'embed' | 'link';
+type Way = 'mermaid' | 'picture' | 'design' | 'page' | 'document' | 'firewall' | 'embed' | 'link';
 
 /** The popover with everything that leaves the page. */
 export class ExportDriver {

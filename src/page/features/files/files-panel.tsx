@@ -115,7 +115,7 @@ function BundleBrowser({ bundle }: { readonly bundle: DesignBundle }): ReactNode
         footer={
           <div className={styles['footer']}>
             {!fitsHead && <ReadinessLine {...about} />}
-            {showsList && <BundleNextStep {...about} />}
+            {showsList && <BundleNextStep {...about} aboutConfigs={t('next.configs')} />}
             {!fitsHead && <BundleButtons {...about} />}
           </div>
         }
