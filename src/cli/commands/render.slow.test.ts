@@ -4,6 +4,7 @@ import { writeDocument } from '../../design/persistence/write-document.ts';
 import { escapeNonAscii } from '../../format/svg-element.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { folderWithDesign } from '../testing/design-folder.ts';
+import { runCli } from '../testing/run-here.ts';
 import { viewNames } from '../render/view-arguments.ts';
 
 const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
@@ -25,6 +26,13 @@ describe('quorate render', () => {
       expect(out).toMatch(/^flowchart TD\n/);
       expect(out).not.toContain('quorate1:');
     }
+  });
+
+  it('says only in a terminal that the printed text includes the design', async () => {
+    const terminal = { progress: () => undefined };
+    expect((await runCli('render single-master', terminal)).err).toContain('the whole design');
+    expect((await runCli('render single-master --no-design', terminal)).err).toBe('');
+    expect((await runCli('render single-master')).err).toBe('');
   });
 
   it('uses the view options', async () => {

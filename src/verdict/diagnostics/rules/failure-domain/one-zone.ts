@@ -15,7 +15,7 @@ export const rule = ruleOnDesign({
   raised: { by: 'multi-zone', to: 'error' },
   title: 'Everything in one zone',
   says: {
-    one: 'Load balancers, masters and etcd are all in “{zone}”. Losing it takes the API down.',
+    one: 'The whole control plane is in “{zone}”. Losing it takes the API down.',
   },
   why: 'In a single zone, the API can never be more available than the zone, no matter how many hosts there are.',
   remedy: 'Spread masters and etcd across three zones, and the load balancers across two.',
