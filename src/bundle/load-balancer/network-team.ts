@@ -213,7 +213,7 @@ class Page {
     const { address, port, sourceAddresses, name } = this.#balancer;
     const { index, site } = this.#context;
     const sources = validIpsAndCidrs(sourceAddresses);
-    const front = address.trim() === '' ? name : address.trim();
+    const addressOrName = address.trim() === '' ? name : address.trim();
     const from = sources.length === 0 ? texts.askSources : sources.join(', ');
     const further = extraEndpointPortNames(this.#context.index);
     const portsCell = (first: number): Inline =>
@@ -221,7 +221,7 @@ class Page {
     return tableBlock(
       [texts.from, texts.to, texts.port],
       [
-        [texts.clients, front, portsCell(port)],
+        [texts.clients, addressOrName, portsCell(port)],
         ...this.#members.map((member): Inline[] => [
           from,
           member.address ?? member.name,

@@ -75,7 +75,10 @@ export function describeUntestedParts(
   const parts = partsWithLabRuns(index, site, clusters).flatMap(({ name, runs }) =>
     runs[0] ? [] : name,
   );
-  return [...(parts.length === 0 ? [] : [message(texts.never, { parts })]), message(texts.systems)];
+  return [
+    ...(parts.length === 0 ? [] : [message(texts.untestedParts, { parts })]),
+    message(texts.systems),
+  ];
 }
 
 function describeLabCoverage(index: TopologyIndex, site: Site) {
@@ -121,7 +124,8 @@ const texts = localizedTexts({
   title: 'How this was tested',
   installed: 'In the lab, `setup.sh` has installed whole clusters with Kubernetes {releases}.',
   earlier: 'Only an earlier version of the script has run with these parts: {parts}.',
-  never: 'In the lab, these steps have never run with the following parts of your design: {parts}.',
+  untestedParts:
+    'In the lab, these steps have never run with the following parts of your design: {parts}.',
   systems: 'The lab does not cover cgroup v2, Ubuntu, RHEL, SELinux, or real disks and switches.',
   programs:
     'Single programs have run with files like these, and their failures were compared with the verdict: {programs}.',

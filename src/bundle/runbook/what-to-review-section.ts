@@ -16,7 +16,8 @@ const texts = localizedTexts({
     'If containerd’s `config.toml` lacks a needed setting, `install.sh` replaces the file, keeps a copy and restarts containerd. Before a later run adds a master, it replaces the ConfigMap `kubeadm-config` with the design’s settings.',
   outage:
     'The rollback of the load balancers stops the API, and that of the pod network deletes each node’s CNI configs.',
-  same: 'The logic is the same for every design, so review it once for each version of Quorate: `runner/`, and one copy of `install-functions.sh`.',
+  reviewOnce:
+    'The logic is the same for every design, so review it once for each version of Quorate: `runner/`, and one copy of `install-functions.sh`.',
   destroyTitle: 'What can destroy data',
   plainRun:
     '`setup.sh` never changes a host with another cluster’s data. An ordinary run resets or removes a node only if that node was reinstalled or has failed to join, and only after you type “yes”. After a join, it deletes all join tokens that have an expiry date.',
@@ -55,7 +56,7 @@ export function whatToReviewSection(
     listBlock(Array.from(byPathOnHost.values(), ([{ path }]) => inlineCode(path))),
     texts.changes,
     texts.replaces,
-    texts.same,
+    texts.reviewOnce,
     heading(2, texts.destroyTitle),
     texts.plainRun,
     texts.options,

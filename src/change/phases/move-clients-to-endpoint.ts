@@ -46,10 +46,10 @@ export class Clients {
    */
   move(): void {
     this.#handOverVips(() => true);
-    const front = buildSite(indexTopology(this.#draft.goal)).endpoint;
-    if (!clientsMustMove(this.#today, front)) return;
+    const wantedEndpoint = buildSite(indexTopology(this.#draft.goal)).endpoint;
+    if (!clientsMustMove(this.#today, wantedEndpoint)) return;
     this.#renewCertificates();
-    planClientMigration(this.#draft, this.#today, front);
+    planClientMigration(this.#draft, this.#today, wantedEndpoint);
   }
 
   /**
@@ -78,14 +78,14 @@ export class Clients {
   #renewCertificates(): void {
     const index = indexTopology(this.#draft.goal);
     const wanted = { index, site: buildSite(index) };
-    const front = wanted.site.endpoint;
+    const wantedEndpoint = wanted.site.endpoint;
     const sans = apiServerSans(wanted);
     // Even if the DNS name stays, the certificates need a new address, because some clients connect
     // by address.
     const isNewAddress = (address: string): boolean =>
       sans.includes(address) && ![...this.#certified, ...this.#today.addresses].includes(address);
-    const keepsName = front.host === this.#today.host;
-    const host = keepsName ? front.addresses.find(isNewAddress) : front.host;
+    const keepsName = wantedEndpoint.host === this.#today.host;
+    const host = keepsName ? wantedEndpoint.addresses.find(isNewAddress) : wantedEndpoint.host;
     // If the name stays, the renewal is skipped unless a new address replaces an old one. If the
     // name pointed to a master, no client used a VIP, and the restart would take the API down.
     const { endpoint } = this.#today;
@@ -96,18 +96,22 @@ export class Clients {
     const names = new Set([this.#certified, apiServerSans(this.#draft), sans].flat());
     planApiCertRenewal(
       this.#draft,
-      { ...front, host },
+      { ...wantedEndpoint, host },
       [...names],
       this.#certified.includes(host ?? ''),
     );
   }
 }
 
-function planClientMigration(draft: PlanDraft, today: ApiEndpoint, front: ApiEndpoint): void {
+function planClientMigration(
+  draft: PlanDraft,
+  today: ApiEndpoint,
+  wantedEndpoint: ApiEndpoint,
+): void {
   const old = nodeProxyOf(draft.now.endpoints);
   const proxy = nodeProxyOf(draft.goal.endpoints);
   const after = withTargetEndpoints(draft.now, draft.goal);
-  const oldName = oldApiNameHostsEntry(draft, today, front);
+  const oldName = oldApiNameHostsEntry(draft, today, wantedEndpoint);
   installFiles(
     draft,
     message({ en: 'Point the cluster’s hosts to the new endpoint' }),
@@ -116,22 +120,25 @@ function planClientMigration(draft: PlanDraft, today: ApiEndpoint, front: ApiEnd
     { oldName },
   );
   if (proxy !== undefined && old === undefined) startNodeProxies(draft);
-  moveClients(draft, today, front, oldName);
+  moveClients(draft, today, wantedEndpoint, oldName);
   if (old !== undefined && proxy === undefined) stopNodeProxies(draft, old);
 }
 
-function clientsMustMove(today: ApiEndpoint, front: ApiEndpoint): boolean {
+function clientsMustMove(today: ApiEndpoint, wantedEndpoint: ApiEndpoint): boolean {
   // With node-local proxies before and after, different master addresses need no move, because the
   // proxies' config files list them.
-  const hasProxies = [today, front].every(({ endpoint }) => endpoint?.kind === 'node-proxy');
-  if (hasProxies && today.host === front.host && today.port === front.port) return false;
+  const hasProxies = [today, wantedEndpoint].every(
+    ({ endpoint }) => endpoint?.kind === 'node-proxy',
+  );
+  if (hasProxies && today.host === wantedEndpoint.host && today.port === wantedEndpoint.port)
+    return false;
   const same =
-    today.host === front.host &&
-    today.port === front.port &&
+    today.host === wantedEndpoint.host &&
+    today.port === wantedEndpoint.port &&
     // No move is needed if the addresses stay, or if clients already connect to the new endpoint's
     // only address.
-    [today.addresses, [today.host]].some((each) => sameValue(each, front.addresses));
-  return !same && today.host !== undefined && front.host !== undefined;
+    [today.addresses, [today.host]].some((each) => sameValue(each, wantedEndpoint.addresses));
+  return !same && today.host !== undefined && wantedEndpoint.host !== undefined;
 }
 
 /**
@@ -141,8 +148,12 @@ function clientsMustMove(today: ApiEndpoint, front: ApiEndpoint): boolean {
 export function addImplicitEndpoint(draft: PlanDraft): void {
   const { now, goal, index, site } = draft;
   const [first] = [...index.loadBalancers, ...index.controlPlanes];
-  const front = buildSite(indexTopology(goal)).endpoint;
-  if (now.endpoints.length > 0 || first === undefined || !clientsMustMove(site.endpoint, front))
+  const wantedEndpoint = buildSite(indexTopology(goal)).endpoint;
+  if (
+    now.endpoints.length > 0 ||
+    first === undefined ||
+    !clientsMustMove(site.endpoint, wantedEndpoint)
+  )
     return;
   const id = freeId('endpoint-of-today', new Set([...usedIds(now), ...usedIds(goal)]));
   const kind = first.kind === 'load-balancer' ? 'dns' : 'direct';

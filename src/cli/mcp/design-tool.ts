@@ -11,7 +11,7 @@ const texts = localizedTexts({
   undone: 'The user has undone your last change.',
   edited: 'The user has edited the file since your last change.',
   saved: 'Saved {file}.',
-  same: '{file} is unchanged.',
+  unchanged: '{file} is unchanged.',
 });
 
 export const designTool = defineTool({
@@ -43,7 +43,7 @@ export const designTool = defineTool({
     return [
       ...(edit.warning === undefined ? [] : [edit.warning]),
       ...(isTouched ? [voice.say(isUndone ? texts.undone : texts.edited)] : []),
-      voice.say(before === after ? texts.same : texts.saved, { file }),
+      voice.say(before === after ? texts.unchanged : texts.saved, { file }),
       ...edit.lines,
     ];
   },

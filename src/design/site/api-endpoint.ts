@@ -53,14 +53,14 @@ export function resolveApiEndpoint(
   const hasOwnProxy = used?.kind === 'node-proxy' && !isPlainKubeadm(cluster);
   const endpoint =
     (hasOwnProxy ? endpoints.find((each) => each.kind !== 'node-proxy') : undefined) ?? used;
-  const front = addressesAndNameOf(index, endpoint, hostById);
-  const drawn = front.name ?? front.addresses[0];
+  const reachedAt = addressesAndNameOf(index, endpoint, hostById);
+  const drawn = reachedAt.name ?? reachedAt.addresses[0];
   const read = endpoint?.kind === 'node-proxy' && isPlainKubeadm(cluster) ? dnsName : dnsNameOrIp;
   return {
     host: read(apiNameOf(index)) ?? drawn,
     drawn,
     port: clientPortOf(index, endpoint),
-    addresses: front.addresses,
+    addresses: reachedAt.addresses,
     endpoint,
   };
 }

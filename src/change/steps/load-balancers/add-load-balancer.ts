@@ -55,8 +55,8 @@ export function runningVrrpPeer(
 }
 
 const texts = {
-  own: { en: '{verb} load balancer {name}' },
-  on: { en: '{verb} load balancer {name} on {host}' },
+  namedAsHost: { en: '{verb} load balancer {name}' },
+  onHost: { en: '{verb} load balancer {name} on {host}' },
 } satisfies Record<string, Localized>;
 
 /**
@@ -64,6 +64,6 @@ const texts = {
  */
 export function balancerStepTitle(verb: Localized, { name }: LoadBalancer, at: SiteHost): Message {
   return name === at.name
-    ? message(texts.own, { verb, name })
-    : message(texts.on, { verb, name, host: at.name });
+    ? message(texts.namedAsHost, { verb, name })
+    : message(texts.onHost, { verb, name, host: at.name });
 }

@@ -70,7 +70,7 @@ export function usePictureExport<Format extends FileFormat>(
    */
   const contentOf = async (format: Format | 'png'): Promise<PageDocFile['content']> => {
     const file = await createFile(format);
-    if (file === undefined) throw new Error('told already');
+    if (file === undefined) throw new Error('The picture could not be created');
     return file.content;
   };
   return {
