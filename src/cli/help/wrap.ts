@@ -22,6 +22,7 @@ export function wrapAfterPrefix(start: string, text: string, columns: number): s
 
 /**
  * Formats names and wrapped descriptions as two columns. A name that is too long gets its own line.
+ * Line breaks in a description stay.
  */
 export function wrappedRows(
   rows: readonly (readonly [string, string])[],
@@ -29,9 +30,13 @@ export function wrappedRows(
   names: readonly string[] = rows.map(([name]) => name),
 ): string[] {
   const width = Math.min(Math.max(...names.map(({ length }) => length)), Math.floor(columns / 3));
-  return rows.flatMap(([name, meaning]) =>
-    name.length > width
-      ? [`  ${name}`, ...wrapAfterPrefix(' '.repeat(width + 4), meaning, columns)]
-      : wrapAfterPrefix(`  ${name.padEnd(width)}  `, meaning, columns),
-  );
+  const indent = ' '.repeat(width + 4);
+  return rows.flatMap(([name, meaning]) => {
+    const fits = name.length <= width;
+    const start = fits ? `  ${name.padEnd(width)}  ` : indent;
+    const lines = meaning
+      .split('\n')
+      .flatMap((line, at) => wrapAfterPrefix(at === 0 ? start : indent, line, columns));
+    return fits ? lines : [`  ${name}`, ...lines];
+  });
 }
