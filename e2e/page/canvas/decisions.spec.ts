@@ -27,7 +27,7 @@ test('each decision changes with two clicks, and no panel opens', async ({ desig
   await expect(designer.frontChoice('outside')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(word('VIP')).toBeFocused();
-  await word(/^1\./).click();
+  await word(/^Kubernetes 1\./).click();
   await expect(designer.view.getByLabel('Kubernetes version')).toBeFocused();
 });
 

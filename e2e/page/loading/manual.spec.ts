@@ -68,7 +68,7 @@ test('every link, anchor and picture of the manual works below a path, on a phon
   expect(built).toEqual(expect.arrayContaining(written));
 });
 
-test('Menu, Help and the search open the manual in the language and theme of the designer', async ({
+test('Menu, Glossary and the search open the manual in the language and theme of the designer', async ({
   designer,
   context,
   baseURL,
@@ -87,8 +87,8 @@ test('Menu, Help and the search open the manual in the language and theme of the
   await designer.switchLanguage();
   await page.getByRole('button', { name: label('app:menu', {}, 'zh') }).click();
   await page.getByRole('menuitem', { name: label('app:actions.show-glossary', {}, 'zh') }).click();
-  const inHelp = page.getByRole('button', { name: label('app:actions.show-manual', {}, 'zh') });
-  const tab = await opened(() => inHelp.click(), 'index.zh-CN.html');
+  const inGlossary = page.getByRole('button', { name: label('app:actions.show-manual', {}, 'zh') });
+  const tab = await opened(() => inGlossary.click(), 'index.zh-CN.html');
   await expect(tab.locator('html')).toHaveAttribute('data-theme', 'dark');
 
   await tab.getByRole('navigation').getByRole('link', { name: '部署与上限' }).click();

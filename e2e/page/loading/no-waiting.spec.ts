@@ -46,7 +46,7 @@ test.describe('with stopped timers and nothing preloaded', () => {
   });
 
   test('“How do clients reach the API?” appears', async ({ unopened: designer, page }) => {
-    await designer.canvas.decisions.filter({ hasText: /^VIP$/ }).click();
+    await designer.canvas.decisions.filter({ hasText: /^API: VIP$/ }).click();
     await expect(page.getByRole('dialog')).toBeVisible();
   });
 });

@@ -18,7 +18,7 @@ test('Settings says that a cluster runs, and its switch makes it a planned one',
       Object.assign(checks, { running: true, unknown: [{ fact: 'pod-network' }] }),
     );
   await designer.openFiles(fileOf(running));
-  await designer.canvas.decisions.filter({ hasText: /^1\./ }).click();
+  await designer.canvas.decisions.filter({ hasText: /^Kubernetes 1\./ }).click();
   await expect(page.getByText('This design counts as a running cluster.')).toBeVisible();
   await expect(page.getByText('Assumed, not imported')).toHaveCount(1);
   await page.getByRole('switch', { name: 'This cluster is not installed yet' }).click();
@@ -48,7 +48,7 @@ test('Hosts asks about a lone address, until the user says that it is right', as
 test('one click raises the goal of a design that survives a zone', async ({ designer }) => {
   const spread = topology('shop').zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100');
   await designer.openFiles(fileOf(spread.oneSegment()));
-  const raise = designer.canvas.decisions.filter({ hasText: 'Require a zone too' });
+  const raise = designer.canvas.decisions.filter({ hasText: 'Require zone survival' });
   await raise.click();
   await expect(raise).toHaveCount(0);
   expect((await designer.topology()).checks.profile).toBe('multi-zone');

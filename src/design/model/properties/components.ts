@@ -138,7 +138,7 @@ export const loadBalancer = propertyTable(
 
 const version = {
   label: { en: 'Kubernetes version' },
-  help: { en: 'Empty: same as the cluster. Set another only during an upgrade.' },
+  help: { en: 'Leave it empty to use the cluster’s version. Fill it in only during an upgrade.' },
   control: 'node-version',
   fact: 'stated',
 } satisfies Property;

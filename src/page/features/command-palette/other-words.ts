@@ -41,7 +41,7 @@ const otherNames: Readonly<Partial<Record<ActionId, readonly string[]>>> = {
     '教程',
     '帮助',
   ],
-  'show-glossary': ['glossary', 'terms', '术语'],
+  'show-glossary': ['terms', 'help', '帮助'],
   'switch-language': ['language', 'Chinese', 'English', '语言', '中文', '英文'],
   'paste-rows': ['Paste rows of a spreadsheet…', '粘贴电子表格行…'],
   'quick-add': ['Add at the pointer…'],

@@ -1,7 +1,7 @@
 import type { TextTable } from '../../../locales/text-table.ts';
 
 export const texts = {
-  title: 'Help',
+  title: 'Glossary',
   description: 'Terms used in Quorate, and how they affect availability.',
   search: 'Search the glossary',
   list: 'All terms',

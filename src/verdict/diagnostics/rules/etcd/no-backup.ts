@@ -11,7 +11,7 @@ export const rule = ruleOnEtcd({
   unlessUnknown: 'backup',
   title: 'No etcd backup',
   says: {
-    none: '“{cluster}” has no backup target. After a permanent loss of quorum, only a snapshot can restore it.',
+    none: '“{cluster}” has no backup target. If its data is lost or damaged, only a backup brings the cluster back.',
     local:
       '“{cluster}” has no backup target. By default, {installer} saves snapshots only on the masters, so they are lost with them.',
     member:
