@@ -100,12 +100,12 @@ it('“What ‘survives’ means” accepts a loss, and answers a question', asy
   expect(await quorate(['check', 'two-sites.topology.yaml'])).toMatchObject({ status: 0 });
 });
 
-it('“Designer” repairs a pasted list', () => {
+it('“Draw and repair a cluster” repairs a pasted list', () => {
   save('shop.csv', blocksOf('designer', 'csv'));
   expect(followed('designer')).toContain('“next”: Move cp-2 to esx-3. Verdict afterwards:');
 });
 
-it('“The bundle” installs five nodes, and adds a sixth', () => {
+it('“Install with kubeadm, and back up” installs five nodes, and adds a sixth', () => {
   const [configs = '', exported = '', install = '', grown = '', again = '', ...others] = blocksOf(
     'bundle',
     'sh',
@@ -133,7 +133,7 @@ it('“The bundle” installs five nodes, and adds a sixth', () => {
   expect(runOnHosts(again)).toContain(`${ready}wk-3 Ready\n`);
 });
 
-it('“Designs” has a sound file, and commands that enter the same things', () => {
+it('“Write the design as YAML” has a sound file, and commands that enter the same things', () => {
   save('bank.topology.yaml', blocksOf('designs', 'yaml'));
   expect(followed('designs')).toMatch(/^0 errors, 0 warnings, \d+ notes, 1 waived/m);
   const { endpoints, failureDomains, network, checks } = parse(
@@ -150,7 +150,7 @@ it('“Designs” has a sound file, and commands that enter the same things', ()
   expect(checks.waivers).toMatchObject([{ reason: 'Only test data' }]);
 });
 
-it('“Running clusters” imports all, finds drift, and plans a change', () => {
+it('“Import or change a running cluster” imports all, finds drift, and plans a change', () => {
   expect(followed('running-clusters')).not.toContain('Incomplete');
   expect(read('change/PLAN.md')).toContain('Restart the control plane');
   expect(read('change/change.sh')).toContain('Restart the control plane');
@@ -164,7 +164,7 @@ it('“Command line” adds a worker, and writes reports', () => {
   expect(read('failures.csv')).toContain('cp-1');
 });
 
-it('“Diagrams and sharing” shows the Mermaid text, and keeps a picture in a page', () => {
+it('“Put diagrams into your docs” shows the Mermaid text, and keeps a picture in a page', () => {
   mkdirSync(path.join(folder, 'docs'), { recursive: true });
   save('docs/architecture.md', blocksOf('diagrams', 'markdown'));
   followed('diagrams');

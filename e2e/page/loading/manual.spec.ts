@@ -91,9 +91,9 @@ test('Menu, Help and the search open the manual in the language and theme of the
   const tab = await opened(() => inHelp.click(), 'index.zh-CN.html');
   await expect(tab.locator('html')).toHaveAttribute('data-theme', 'dark');
 
-  await tab.getByRole('navigation').getByRole('link', { name: '部署与上限' }).click();
+  await tab.getByRole('navigation').getByRole('link', { name: '为团队部署 Quorate' }).click();
   await tab.getByRole('link', { name: 'English' }).click();
-  await expect(tab.locator('[aria-current=page]')).toHaveText('Hosting and limits');
+  await expect(tab.locator('[aria-current=page]')).toHaveText('Host Quorate for your team');
   // This file is not part of the site.
   await expect(tab.getByText('nginx-subfolder.conf')).toBeVisible();
   await expect(tab.getByRole('link', { name: 'nginx-subfolder.conf' })).toHaveCount(0);
