@@ -7,8 +7,8 @@ import { bankDesign } from '../designs/bank-design.ts';
 it.each([
   ['.md', 'en'],
   ['.zh-CN.md', 'zh'],
-] as const)('docs/reference/settings%s lists every setting', (ending, language) => {
-  const page = readFileSync(`docs/reference/settings${ending}`, 'utf8');
+] as const)('the reference in *%s lists every setting', (ending, language) => {
+  const page = ['settings', 'security'].map((name) => readFileSync(`docs/reference/${name}${ending}`, 'utf8')).join('');
   const rows = page.match(/(?<=^\| )[^|]+(?= \|)/gm) ?? [];
   const listed = rows.flatMap((row) => row.split(/, |、/));
   const labels = settingsIn(bankDesign()).map(({ property }) =>
