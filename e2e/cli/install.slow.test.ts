@@ -77,6 +77,9 @@ it('works where it is installed from its archive, outside of its checkout', asyn
     expect(page.headers.get('content-type')).toMatch(/^text\/html/);
     expect(await page.text()).toContain('<title>Quorate</title>');
     expect(await (await fetch(`${url}manual/`)).text()).toContain('Quorate Manual</title>');
+    expect((await fetch(`${url}manual/search.js`)).status).toBe(200);
+    expect(await (await fetch(`${url}manual/search.en.json`)).text()).toContain('Restore etcd');
+    expect(await (await fetch(`${url}licenses.txt`)).text()).toContain('## minisearch');
     expect((await fetch(`${url}manual/images/hosts.webp`)).status).toBe(200);
     expect((await fetch(`${url}..%2fpackage.json`)).status).toBe(404);
   } finally {

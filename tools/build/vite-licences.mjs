@@ -1,23 +1,33 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-const FONT_LICENCE = '../../node_modules/@expo-google-fonts/arimo/LICENSE_FONT';
+const PACKAGES = path.resolve(import.meta.dirname, '../../node_modules');
 
 /**
- * Adds the licence of the font, which is not the one of its package.
+ * The licences that Vite does not list, by their heading. The font has another licence than its
+ * package, and the manual's search is bundled apart from the page.
+ */
+const LICENCES = {
+  'Arimo (OFL-1.1)': '@expo-google-fonts/arimo/LICENSE_FONT',
+  'minisearch (MIT)': 'minisearch/LICENSE.txt',
+};
+
+/**
+ * Adds `LICENCES` to Vite's list of licences.
  *
  * @param {string} fileName
  * @returns {import('vite').Plugin}
  */
-export function fontLicence(fileName) {
+export function otherLicences(fileName) {
   return {
-    name: 'font-licence',
+    name: 'other-licences',
     apply: 'build',
     writeBundle({ dir = '' }) {
       const file = path.join(dir, fileName);
-      const licences = readFileSync(file, 'utf8');
-      const font = readFileSync(path.resolve(import.meta.dirname, FONT_LICENCE), 'utf8');
-      writeFileSync(file, `${licences}\n## Arimo (OFL-1.1)\n\n${font}`);
+      const added = Object.entries(LICENCES).map(
+        ([title, source]) => `## ${title}\n\n${readFileSync(path.join(PACKAGES, source), 'utf8')}`,
+      );
+      writeFileSync(file, [readFileSync(file, 'utf8'), ...added].join('\n'));
     },
   };
 }

@@ -1,0 +1,78 @@
+import { describe, expect, it } from 'vitest';
+import { indexSections, type ManualSection } from '../../src/page/manual/search-index.ts';
+import { manualTexts } from './vite-manual.mjs';
+
+const files = manualTexts();
+const sectionsIn = (language: string) =>
+  JSON.parse(String(files.get(`manual/search.${language}.json`))) as ManualSection[];
+const english = sectionsIn('en');
+
+/** What readers asked, in English and in Chinese, and the sections that answer it. */
+const questions = [
+  ['calico', 'calico', /#(?:the-pod-network|pod-networks|settings-for-your-hosts)$/],
+  ['restore etcd', '恢复 etcd', /#restore-etcd$/],
+  ['worker sizes', '工作节点规格', /#(?:sizes|suggested-sizes|machines)$/],
+  ['two data centers', '两个机房', /two-sites/],
+  ['F5', 'F5', /#an-f5/],
+  ['confluence', 'confluence', /#word-and-confluence$/],
+  ['registry mirror', '镜像仓库', /#(?:settings-for-your-hosts|prepare-the-installation)$/],
+  ['upgrade kubernetes', '升级 Kubernetes', /#(?:plan-a-change|packages-for-an-upgrade)$/],
+  ['ingress', 'ingress', /my-ingress$/],
+  ['renew certificates', '证书续期', /#renew-the-certificates$/],
+  ['How do I add a node?', '如何添加节点？', /#add-a-node$/],
+] as const;
+
+describe.each([
+  ['en', 0],
+  ['zh-CN', 1],
+] as const)('the search in %s', (language, column) => {
+  const sections = sectionsIn(language);
+  const search = indexSections(sections);
+
+  /** The address of the same section in English. Both pages have the same outline. */
+  function englishAddress(id: string): string | undefined {
+    const page = `${id.split('.')[0]}.`;
+    const ofPage = (all: ManualSection[]) => all.filter((each) => each.id.startsWith(page));
+    return ofPage(english)[ofPage(sections).findIndex((each) => each.id === id)]?.id;
+  }
+
+  it.each(questions.map((each) => [each[column], each[2]] as const))(
+    'answers “%s” among its first three results',
+    (query, answer) => {
+      const found = search(query).slice(0, 3);
+      expect(found.map(({ id }) => englishAddress(id))).toContainEqual(
+        expect.stringMatching(answer),
+      );
+    },
+  );
+
+  it.each(['xyzzy', '?!', ''])('finds nothing for “%s”', (query) => {
+    expect(search(query)).toEqual([]);
+  });
+});
+
+it('has the text of a section without markup', () => {
+  const { text } = english.find(({ id }) => id === 'command-line.html#install')!;
+  expect(text).toContain('npm ci && npm pack');
+  expect(text).not.toContain('<code');
+});
+
+describe('the manual still has', () => {
+  const pages = `index bundle choosing ci-and-agents command-line designer designs diagrams
+    first-cluster hosting installers model running-clusters troubleshooting rules/index
+    reference/index reference/clouds reference/diagrams reference/documents reference/imports
+    reference/installer reference/lists reference/other-installers reference/plans
+    reference/settings reference/verdict`.split(/\s+/);
+
+  it('every page of version 0.11.0', () => {
+    const paths = pages.flatMap((page) => [`manual/${page}.html`, `manual/${page}.zh-CN.html`]);
+    expect(paths.filter((path) => !files.has(path))).toEqual([]);
+  });
+
+  it.each([
+    ['en', 'Can these load balancers serve my ingress?'],
+    ['zh-CN', '这些负载均衡器能同时承载 Ingress 吗？'],
+  ])('the heading that a message of `export` names, in %s', (language, heading) => {
+    expect(indexSections(sectionsIn(language))(heading)[0]?.heading).toBe(heading);
+  });
+});
