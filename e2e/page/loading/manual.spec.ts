@@ -43,8 +43,11 @@ test('every link, anchor and picture of the manual works below a path, on a phon
       const found = await page.evaluate(() => ({
         ids: Array.from(document.querySelectorAll('[id]'), ({ id }) => id),
         addresses: Array.from(
-          document.querySelectorAll<HTMLAnchorElement & HTMLImageElement>('[href], [src]'),
-          ({ href, src }) => href || src,
+          document.querySelectorAll<HTMLAnchorElement & HTMLImageElement>(
+            '[href], [src], [data-sections]',
+          ),
+          ({ href, src, dataset }) =>
+            href || src || new URL(dataset['sections'] ?? '', location.href).href,
         ),
         unreadable: [...document.images].filter((img) => img.naturalWidth === 0).map((i) => i.src),
         isTooWide: document.documentElement.scrollWidth > innerWidth,
@@ -101,7 +104,46 @@ test('Menu, Help and the search open the manual in the language and theme of the
   await expect(tab).toHaveURL(baseURL ?? '');
 });
 
+test('the command palette searches the manual, and no server sees the query', async ({
+  designer: { page },
+  context,
+  baseURL,
+}) => {
+  const requests: string[] = [];
+  context.on('request', (request) => requests.push(request.url().replace(/#.*/, '')));
+  const query = 'restore etcd';
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('combobox').fill(query);
+  const row = page.getByRole('option').last();
+  await expect(row).toHaveText(label('command-palette:inManual', { query }));
+  const [tab] = await Promise.all([context.waitForEvent('page'), row.click()]);
+  await expect(tab).toHaveURL(`${baseURL}manual/index.html#search=restore+etcd`);
+
+  const field = tab.getByRole('searchbox');
+  const results = tab.getByRole('search').getByRole('link');
+  await expect(results.first()).toContainText('Restore etcd');
+  await field.press('ArrowUp');
+  await expect(results.last()).toBeFocused();
+  await tab.keyboard.press('Escape');
+  await expect(results).toHaveCount(0);
+  await expect(field).toBeFocused();
+  await expect(field).toHaveValue(query);
+  await field.press('ArrowDown');
+  await expect(results.first()).toBeFocused();
+  await tab.keyboard.press('Enter');
+  await expect(tab).toHaveURL(`${baseURL}manual/bundle.html#restore-etcd`);
+
+  await tab.goto('manual/reference/settings.zh-CN.html');
+  await field.fill('xyzzy');
+  await expect(tab.getByRole('status')).toContainText('没有章节');
+  await field.fill('证书续期');
+  await field.press('Enter');
+  await expect(tab.locator(':target')).toHaveText('证书续期');
+  expect(requests.filter((url) => /restore|xyzzy|\?/.test(url))).toEqual([]);
+});
+
 test('a page of the manual is accessible in both themes', async ({ unopened }) => {
-  await unopened.page.goto('manual/diagrams.html');
+  await unopened.page.goto('manual/diagrams.html#search=mermaid');
+  await unopened.page.getByRole('search').getByRole('link').first().waitFor();
   await expectAccessibleInBothThemes(unopened, 'the manual');
 });
