@@ -8,7 +8,9 @@ it.each([
   ['.md', 'en'],
   ['.zh-CN.md', 'zh'],
 ] as const)('the reference in *%s lists every setting', (ending, language) => {
-  const page = ['settings', 'security'].map((name) => readFileSync(`docs/reference/${name}${ending}`, 'utf8')).join('');
+  const page = ['settings', 'security']
+    .map((name) => readFileSync(`docs/reference/${name}${ending}`, 'utf8'))
+    .join('');
   const rows = page.match(/(?<=^\| )[^|]+(?= \|)/gm) ?? [];
   const listed = rows.flatMap((row) => row.split(/, |、/));
   const labels = settingsIn(bankDesign()).map(({ property }) =>
