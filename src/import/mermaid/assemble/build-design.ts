@@ -1,5 +1,4 @@
 import { indexTopology } from '../../../design/graph/topology-index.ts';
-import type { LeftOut } from '../../../design/model/provenance/left-out.ts';
 import { fallbackHealthCheck } from '../../../design/model/control-plane/installer.ts';
 import type { Message } from '../../../design/model/message.ts';
 import { withDesignNotes } from '../../../design/model/notes.ts';
@@ -18,6 +17,7 @@ import type { StatedFacts } from '../../flowchart.ts';
 import type { ImportedDesign } from '../../importer.ts';
 import { recordUnknownFacts } from '../../unknown.ts';
 import type { DrawnCluster } from './clusters.ts';
+import { guessesInDiagram } from './guesses.ts';
 import { DesignNotes } from './design-notes.ts';
 import { originalShapeIdOf, interpretationOf, statedFactsOf } from '../simplify/drawing.ts';
 import { pickNoteOwner } from '../simplify/flowchart-notes.ts';
@@ -105,12 +105,7 @@ class Builder extends ElementRows {
     const endpoint = this.#recognised.apiName?.name;
     const { installer } = this.#recognised.drawing.original.flowchart;
     const cloud = commonProviderOf(this.rows.endpoints);
-    // A VIP with lines to the masters can also be the address of an appliance that is not drawn.
-    const guessedKubeVips = this.#recognised.vips.flatMap(({ kind, assumed, part }): LeftOut[] =>
-      kind === 'kube-vip' && assumed && part
-        ? [{ kind: 'guessed-kube-vip', place: this.#recognised.names.of(part) }]
-        : [],
-    );
+    const leftOut = guessesInDiagram(this.#recognised);
     const topology = topologySchema.parse({
       apiVersion: 'quorate/v1',
       kind: 'Topology',
@@ -121,7 +116,7 @@ class Builder extends ElementRows {
         ...(cloud && { environment: cloud }),
       },
       ...this.rows,
-      checks: guessedKubeVips.length > 0 ? { leftOut: guessedKubeVips } : {},
+      checks: leftOut.length > 0 ? { leftOut } : {},
     });
     const index = indexTopology(topology);
     const notes = this.#recognised.notes

@@ -1,0 +1,82 @@
+import { describe, expect, it } from 'vitest';
+import { parseFlowchartInNode } from '../../../cli/input/mermaid-parser.ts';
+import { hostsAsLines } from '../../../testing/edits/pasted-rows.ts';
+import type { Correction } from '../corrections.ts';
+import { readFlowchart } from '../read-flowchart.ts';
+import { shapeNameFromLabel } from './roles.ts';
+
+async function importDiagram(lines: string, corrections: Correction[] = []) {
+  const parsed = await parseFlowchartInNode(`flowchart TB\n${lines}`);
+  if (!parsed.ok) throw new Error('not read');
+  const { topology } = readFlowchart(parsed.flowchart, 'test', corrections).design;
+  return {
+    hosts: hostsAsLines(topology),
+    masters: topology.components.filter(({ kind }) => kind === 'control-plane').length,
+    leftOut: (topology.checks.leftOut ?? []).map(({ kind, about = '' }) =>
+      `${kind} ${about}`.trim(),
+    ),
+    unknown: (topology.checks.unknown ?? []).map(({ fact }) => fact),
+  };
+}
+
+describe('a box of programs', () => {
+  const programsIn = (title: string): string => `subgraph box[${title}]
+    api[API server] --> store[etcd cluster]
+    api --> plan[Scheduler]
+  end`;
+  const masters = `v[VIP 10.3.0.9] --> p[HAProxy 1] & q[HAProxy 2]
+    p & q --> a[Master 1] & b[Master 2] & c[Master 3]
+    a & b & c --> api`;
+
+  it('describes the masters that have shapes of their own, which is a guess', async () => {
+    const { hosts, leftOut, unknown } = await importDiagram(
+      `${programsIn('Control plane')}\n${masters}`,
+    );
+    expect(hosts).toEqual([
+      'haproxy-1 load-balancer',
+      'haproxy-2 load-balancer',
+      'master-1 control-plane',
+      'master-2 control-plane',
+      'master-3 control-plane',
+    ]);
+    expect(leftOut).toEqual(
+      ['API server', 'etcd cluster', 'Scheduler'].map((each) => `guessed-programs ${each}`),
+    );
+    expect(unknown).toContain('etcd-placement');
+  });
+
+  it.each<[string, string, Correction[]]>([
+    ['its title names one', 'master-4', []],
+    ['the user says so', 'Control plane', [{ node: 'box', as: 'host' }]],
+  ])('is a host if %s', async (_, title, corrections) => {
+    const read = await importDiagram(`${programsIn(title)}\n${masters}`, corrections);
+    expect(read).toMatchObject({ masters: 4, leftOut: [] });
+  });
+
+  it('is a host if the VIP leads to it as to the other masters', async () => {
+    const read = await importDiagram(`${programsIn('Control plane')}
+      v[kube-vip 10.3.0.9] --> api & b[master-2 + etcd] & c[master-3 + etcd]`);
+    expect(read).toMatchObject({ masters: 3, leftOut: [] });
+  });
+});
+
+it('reads the roles after the name of a host', async () => {
+  const { hosts } = await importDiagram(
+    'v[kube-vip 10.3.0.9] --> a[kc01 master+etcd] & b[cp-b master etcd] & c[kc03 master, etcd]',
+  );
+  expect(hosts).toEqual(['cp-b', 'kc01', 'kc03'].map((name) => `${name} control-plane etcd`));
+});
+
+it.each(['dc1 master', 'zone-a etcd'])(
+  'keeps “%s” whole, because it may begin with a site',
+  (label) => {
+    expect(shapeNameFromLabel(label)).toBe(label);
+  },
+);
+
+it('marks a VIP with lines to the masters as a guess, also next to a VRRP pair', async () => {
+  const { leftOut } =
+    await importDiagram(`p[lb1 HAProxy keepalived] <-->|VRRP| q[lb2 HAProxy keepalived]
+    v[VIP 10.3.0.9] --> a[master-1] & b[master-2] & c[master-3]`);
+  expect(leftOut).toEqual(['guessed-kube-vip']);
+});
