@@ -18,12 +18,15 @@ export function tableOfConfig(given: string, file: string): Table | undefined {
   );
   const read = hasHeredoc(text) || text.includes('```') ? undefined : reader?.read(text, file);
   if (!read?.ok || !read.table) return undefined;
+  const leftOut = read.notes.flatMap((note) => note.leftOut ?? []);
+  const namesIn = (entries: typeof leftOut): string[] => entries.map(({ about }) => about ?? file);
   return {
     ...read.table,
     ...(read.facts.some((fact) => fact.kind === 'cluster' && fact.settings.installer) && {
       imported: assembleDesign(read.facts, unnamedImportName, [], new Map(), ['ansible']).topology,
     }),
-    unread: read.notes.flatMap(({ leftOut }) => (leftOut ? (leftOut.about ?? file) : [])),
+    unread: namesIn(leftOut.filter(({ kind }) => kind !== 'guessed-balancer')),
+    guessedBalancers: namesIn(leftOut.filter(({ kind }) => kind === 'guessed-balancer')),
   };
 }
 
