@@ -35,3 +35,18 @@ it.each([
     `DNS name of the API: ${endpoint} → ${said}`,
   );
 });
+
+it.each([
+  [['eth0'], 'eth0 (example) → ens192'],
+  [[], 'eth0 → ens192'],
+])('with the examples %j, a new interface gives “%s”', (examples, said) => {
+  const design = () => topology().stacked(1);
+  const before = design()
+    .with(({ checks }) => (checks.examples = examples))
+    .build();
+  const after = design()
+    .with(({ hosts }) => (hosts[0]!.interface = 'ens192'))
+    .build();
+  const [change] = describeDiff(diffTopologies(before, after), before, after);
+  expect(renderMessage(change!.details[0]!, 'en')).toContain(`: ${said}`);
+});
