@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { listedUnknownFacts } from '../../../design/model/provenance/unknown-facts.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { designFromPastedHosts, planHostImport } from '../../../testing/edits/pasted-rows.ts';
 import { runCommands } from '../../../testing/edits/run-commands.ts';
@@ -24,7 +25,7 @@ const endpointsOf = ({ endpoints }: Topology): string[] =>
 
 /** The design after “No, kube-vip holds it”, if Quorate asks. */
 function afterTrueAnswer(design: Topology): Topology {
-  const answer = (design.checks.unknown ?? [])
+  const answer = listedUnknownFacts(design)
     .flatMap((fact) => questionOf(indexTopology(design), fact)?.answers ?? [])
     .find(({ key }) => key === 'kube-vip');
   return answer ? runCommands(design, ...answer.commands) : design;
