@@ -18,7 +18,7 @@ const texts = localizedTexts({
   folder:
     'Keep your own HAProxy sections, such as an ingress, in {folder}. Quorate checks that folder, but never writes to it. Before you copy, follow these steps on one load balancer at a time, and begin with a standby:',
   create: 'Create the folder with {command}.',
-  move: 'Move your sections from `haproxy.cfg` to {file}. Begin that file with a copy of your `defaults` section, because your sections would otherwise get the defaults of the API.',
+  move: 'Move your sections from `haproxy.cfg` to {file}. Begin that file with a copy of your `defaults` section, and with a `global` section for any global settings that they need, such as TLS ciphers. Otherwise, they get the settings of the API.',
   check: 'Check both paths with {command}.',
   isLoaded: 'While HAProxy is running, check whether it loads the folder: {command}.',
   turnOn:
