@@ -1,3 +1,4 @@
+import { vipCandidateComponents } from '../../design/graph/connections.ts';
 import { usableDevices } from '../../design/graph/device-cards.ts';
 import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
 import { impliedProxyOf } from '../../design/graph/installer-proxy.ts';
@@ -148,13 +149,21 @@ function countedBalancers(index: TopologyIndex): readonly Component[] {
   return behind.length > 0 ? behind : usableDevices(index);
 }
 
-/** The component that clients connect to, if no endpoint gives them a choice. */
-function soleClientTarget(index: TopologyIndex): Component | undefined {
+/**
+ * The component that clients connect to if no endpoint gives them a choice, or the only load balancer
+ * behind their endpoint.
+ */
+export function soleClientTarget(index: TopologyIndex): Component | undefined {
   const target = endpointTargetOf(index);
   const isOpen = lacksMastersOrEtcd(index) || isUnknown(index.topology, 'load-balancers');
   if (target === undefined || isOpen) return undefined;
-  const [first] = target.kind === 'direct' ? backendsOf(index, target.id) : [];
-  return first?.component ?? index.components.get(target.id);
+  const endpoint = index.endpoints.get(target.id);
+  if (endpoint === undefined) return index.components.get(target.id);
+  const backends = backendsOf(index, endpoint.id).map(({ component }) => component);
+  if (endpoint.kind === 'direct') return backends[0];
+  const reached = new Set([...vipCandidateComponents(index, endpoint), ...backends]);
+  const [only, other] = [...reached].filter(({ id }) => !isDevice(id));
+  return only?.kind === 'load-balancer' && other === undefined ? only : undefined;
 }
 
 function layerKind(key: LayerKey): keyof typeof layerNames {

@@ -1,7 +1,10 @@
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
-import type { Topology } from '../../../design/model/topology.ts';
+import { topologySchema, type Topology } from '../../../design/model/topology.ts';
 import { designFromPastedHosts } from '../../../testing/edits/pasted-rows.ts';
+import { countCases } from '../../../testing/generators/count-cases.ts';
+import { ordinaryDesign } from '../../../testing/generators/ordinary-design.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { drawView } from '../registry.ts';
 
@@ -104,4 +107,61 @@ it('keeps the grouping that the design stores', () => {
   expect(
     textOf({ ...withBalancerPair().build(), views: { cluster: { grouping: 'host' } } }),
   ).not.toContain('zone-a');
+});
+
+const layersAndZones = (design: Topology): string[] => [
+  textOf(design),
+  drawView(indexTopology(design), 'failure-domains', { columns: true }).text,
+];
+
+it('draws the VIP that the verdict of a list assumes', () => {
+  const rows = ['lb01,A,lb', 'lb02,B,lb', 'cp01,A,master', 'cp02,B,master', 'cp03,C,master'];
+  for (const text of layersAndZones(designFromPastedHosts(['name,zone,role', ...rows].join('\n'))))
+    expect(text).toContain('-->|"through a shared VIP<br/>(assumed)"|');
+});
+
+it('says that clients use only the load balancer that can hold their VIP', () => {
+  const design = withBalancerPair().build();
+  Object.assign(design.endpoints[0]!, { members: ['lb1'] });
+  expect(textOf(design)).toMatch(/layer-balancers\[.*uses 1 of 2[^]*\|to lb-1\|/);
+});
+
+it('lets no arrow name just one load balancer if their frame needs any one of them', () => {
+  const fronts = ['unknown', 'none', 'sketch', 'vip', 'dns', 'direct'] as const;
+  const choices = fc.record({
+    front: fc.constantFrom(...fronts),
+    reached: fc.integer({ min: 1, max: 3 }),
+    namedHost: fc.option(fc.nat(2)),
+  });
+  const balanced = ordinaryDesign.filter(({ endpoints }) => endpoints[0]?.kind === 'vip');
+  const count = countCases(20);
+  fc.assert(
+    fc.property(balanced, choices, (built, { front, reached, namedHost }) => {
+      const design = structuredClone(built);
+      const { loadBalancers } = indexTopology(built);
+      const members = loadBalancers.slice(0, reached).map(({ id }) => id);
+      const { id, name } = design.endpoints[0]!;
+      if (front === 'vip') Object.assign(design.endpoints[0]!, { members });
+      else if (front === 'dns' || front === 'direct') {
+        Object.assign(design, { endpoints: [{ id, name, kind: front }] });
+        for (const to of members)
+          design.links.push({ id: `to-${to}`, kind: 'forwards', from: id, to, mode: 'active' });
+      } else {
+        design.endpoints = [];
+        design.cluster.endpoint = design.hosts[namedHost ?? -1]?.name ?? '';
+      }
+      if (front === 'unknown') design.checks.unknown = [{ fact: 'load-balancers' }];
+      if (front === 'sketch') {
+        design.components = design.components.filter(({ kind }) => kind !== 'control-plane');
+        design.links = [];
+      }
+      const [layers = '', zones = ''] = layersAndZones(topologySchema.parse(design));
+      const label = /-->\|"?(.*?)"?\| layer-balancers$/m.exec(layers)?.[1];
+      if (label === undefined || !/layer-balancers\[.*needs 1 of [2-9]/.test(layers)) return;
+      count(layers);
+      expect(label).not.toMatch(/^(?:directly )?to(?: |<br\/>)[^,]*$/);
+      expect(zones).not.toContain('directly to');
+    }),
+    { seed: 1, numRuns: 120 },
+  );
 });
