@@ -17,12 +17,26 @@ ruleTester(rule, {
   valid: [
     { name: 'three names', topology: labelled('aws', 'eu-west-1a', 'eu-west-1b', 'eu-west-1c') },
     { name: 'own sites with one label', topology: labelled('on-premises', 'fra', 'fra') },
-    { name: 'a label that names no zone of the provider', topology: labelled('aws', 'a', 'a') },
+    { name: 'the zones 1, 2 and 3 of Azure', topology: labelled('azure', '1', '2', '3') },
+    {
+      name: 'zone 1 in two regions',
+      topology: labelled('azure', '1', '1', '3')
+        .domain('region', 'north')
+        .with(({ failureDomains }) => {
+          failureDomains.find(({ id }) => id === 'zone-b')!.parent = 'north';
+        }),
+    },
   ],
   invalid: [
     {
       name: 'two zones with one name of AWS',
       topology: labelled('aws', 'eu-west-1a', 'eu-west-1a', 'eu-west-1c'),
+      diagnostics: [{ messageId: 'same', severity: 'error', targets: ['zone-a', 'zone-b'] }],
+      fix: 'none',
+    },
+    {
+      name: 'zone 1 of Azure twice in one region',
+      topology: labelled('azure', '1', '1', '3'),
       diagnostics: [{ messageId: 'same', severity: 'error', targets: ['zone-a', 'zone-b'] }],
       fix: 'none',
     },
