@@ -271,6 +271,7 @@ describe('a master that connects to itself', () => {
     ['aws', { targetType: 'instance' }, 'turns `preserve_client_ip` off'],
     ['gcp', {}, 'leave a master out with `-var joining=…`'],
     ['alibaba', {}, 'Test this on a master'],
+    ['azure', {}, 'Azure refuses networks that overlap'],
   ] as const)('of %s with %j is explained in the README', (provider, patch, words) => {
     expect(fileOf(cloudDesign(provider, patch), `cloud/${provider}/README.md`)).toContain(words);
   });

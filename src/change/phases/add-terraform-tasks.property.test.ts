@@ -111,3 +111,43 @@ it('keeps the load balancer and its old record when the API gets another name', 
     /"aws_route53_record"[^]*ignore_changes = \[name\]/,
   );
 });
+
+/** Three masters in three zones, each of which has its own subnet. */
+function inThreeZones(provider: 'aws' | 'azure', lastZone: string, lastSubnet: number): Topology {
+  const design = topology()
+    .cluster({ endpoint: 'k8s.corp.test' })
+    .zones(3)
+    .stacked(3)
+    .cloudLoadBalancer(provider, { address: '' })
+    .build();
+  design.failureDomains.at(-1)!.name = lastZone;
+  design.network.hostSubnets = design.hosts.map((host, at) => {
+    const prefix = `10.0.${[1, 2, lastSubnet][at]}`;
+    host.addresses = [`${prefix}.21`];
+    return { cidr: `${prefix}.0/24`, failureDomain: host.failureDomain!, stretched: false };
+  });
+  return design;
+}
+
+const zoneWarnings = (from: Topology, to: Topology): string[] =>
+  checkedPlan(from, to).notes.flatMap(
+    (note) => /leaves (.*), and Terraform would replace/.exec(renderMessage(note, 'en'))?.[1] ?? [],
+  );
+
+it.each([
+  ['moves to another zone of AWS', 'aws', 4, ['zone-c']],
+  ['is in a zone of AWS that is only renamed', 'aws', 3, []],
+  ['moves to another zone of Azure', 'azure', 4, []],
+] as const)(
+  'names the zones that Terraform cannot leave if a master %s',
+  (_, provider, subnet, zones) => {
+    const from = inThreeZones(provider, 'zone-c', 3);
+    expect(zoneWarnings(from, inThreeZones(provider, 'zone-d', subnet))).toEqual(zones);
+  },
+);
+
+it('warns of a zone that only the load balancer of AWS leaves', () => {
+  const [from, to] = [inThreeZones('aws', 'zone-c', 3), inThreeZones('aws', 'zone-c', 3)];
+  Object.assign(to.endpoints[0]!, { zones: ['zone-a', 'zone-b'] });
+  expect(zoneWarnings(from, to)).toEqual(['zone-c']);
+});
