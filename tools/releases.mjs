@@ -94,10 +94,13 @@ const oldest = Math.min(...Object.keys(table.kubernetes).map(Number));
 for (const [minor, patches] of patchesOf('k8s.io/api')) {
   // The first release of a minor version is left to others.
   if (minor < oldest || patches.at(-1) === 0) continue;
+  // `k8s.io/api` can have a minor version before `k8s.io/kubernetes`, which kubeadm's facts need.
+  const sourcePatches = sources.get(minor);
+  if (sourcePatches === undefined) continue;
   const known = table.kubernetes[minor]?.kubeadm ?? [];
   table.kubernetes[minor] = {
     patch: patches.at(-1),
-    kubeadm: kubeadmHistory(minor, known, sources.get(minor) ?? []),
+    kubeadm: kubeadmHistory(minor, known, sourcePatches),
   };
 }
 const oldestLine = Math.min(...Object.keys(table.etcd).map(Number));
