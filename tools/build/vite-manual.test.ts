@@ -16,7 +16,7 @@ const questions = [
   ['F5', 'F5', /#an-f5/],
   ['confluence', 'confluence', /#word-and-confluence$/],
   ['registry mirror', '镜像仓库', /#(?:settings-for-your-hosts|prepare-the-installation)$/],
-  ['upgrade kubernetes', '升级 Kubernetes', /#(?:plan-a-change|packages-for-an-upgrade)$/],
+  ['upgrade kubernetes', '升级 Kubernetes', /#upgrade-kubernetes$/],
   ['ingress', 'ingress', /my-ingress$/],
   ['renew certificates', '证书续期', /#renew-the-certificates$/],
   ['How do I add a node?', '如何添加节点？', /#add-a-node$/],
