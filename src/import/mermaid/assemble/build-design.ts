@@ -25,6 +25,7 @@ import { commonProviderOf, providerOfDrawing } from './provider.ts';
 import type { Recognised } from './recognised.ts';
 import { isLayerDrawnAsOneShape, type DiagramPart } from './parts.ts';
 import { defaultNamePrefixOf, type DrawnHost } from './places.ts';
+import { portInLabel } from './ports.ts';
 import { isForwarder } from './relations.ts';
 import { explainImportedShapes } from '../review.ts';
 import { providerOf } from '../shapes/roles.ts';
@@ -233,6 +234,9 @@ class Builder extends ElementRows {
           this.#notes.softwareOf(part);
         const { installer } = this.#recognised.drawing.original.flowchart;
         const onMaster = parts.some(({ kind }) => kind === 'control-plane');
+        const { port } = this.#clientPortOf(this.#vipOf(part)?.part);
+        // The API server on the same host has 6443.
+        const isAssumed = onMaster && (port === undefined || port === 6443);
         this.rows.components.push({
           id,
           host,
@@ -244,10 +248,10 @@ class Builder extends ElementRows {
             ? { healthCheck: 'tcp' }
             : fallbackHealthCheck(clusterSchema.parse({ installer }))),
           priority: this.#priorityOf(part),
-          ...(onMaster ? { port: 8443 } : {}),
+          ...(isAssumed ? { port: 8443 } : port && { port }),
           ...stated,
         });
-        if (onMaster && stated?.['port'] === undefined) this.#notes.noteBalancerOnMaster(part);
+        if (isAssumed && stated?.['port'] === undefined) this.#notes.noteBalancerOnMaster(part);
         break;
       }
       case 'control-plane':
@@ -262,9 +266,17 @@ class Builder extends ElementRows {
 
   /** Returns 110, 100, 90 …, in the order in which the load balancers take over the VIP. */
   #priorityOf(part: DiagramPart): number {
-    const vip = this.#recognised.vips.find(({ members }) => members.includes(part));
-    const rank = vip?.members.indexOf(part) ?? -1;
+    const rank = this.#vipOf(part)?.members.indexOf(part) ?? -1;
     return rank < 0 ? 100 : Math.max(1, 110 - 10 * rank);
+  }
+
+  #vipOf(holder: DiagramPart) {
+    return this.#recognised.vips.find(({ members }) => members.includes(holder));
+  }
+
+  /** Quorate's own diagrams have their ports among the stated facts. */
+  #clientPortOf(endpoint: DiagramPart | undefined): { readonly port?: number } {
+    return endpoint === undefined || this.#statedFactsOf(endpoint) ? {} : portInLabel(endpoint);
   }
 
   #statedFactsOf(part: DiagramPart): StatedFacts | undefined {
@@ -328,12 +340,13 @@ class Builder extends ElementRows {
       const row = !endpointKindHas(kind, 'address')
         ? { kind, ...base }
         : kind === 'external-lb'
-          ? { kind, ...base, address }
+          ? { kind, ...base, address, ...this.#clientPortOf(part) }
           : {
               kind,
               ...base,
               provider: providerOf(part.label) ?? this.#provider ?? 'other',
               address,
+              ...this.#clientPortOf(part),
             };
       this.rows.endpoints.push({ ...row, ...this.#statedFactsOf(part)?.settings });
       this.#recordPart(part, base.id, kind);

@@ -224,6 +224,11 @@ function isHostBox(
   }
   const kinds = contents.map(({ kind }) => kind);
   if (new Set(kinds).size < kinds.length) return false;
+  // Parts with different addresses are different hosts, unless the title has the host's address.
+  const addresses = contents.flatMap(({ addresses: [own] }) =>
+    own === undefined || /^(?:127\.|0\.|::)/.test(own) ? [] : own,
+  );
+  if (new Set(addresses).size > 1 && addressesInLabel(box.title).length === 0) return false;
   // A master and a worker are two hosts, unless the title of the box names a single host.
   const both = kinds.includes('control-plane') && kinds.includes('worker');
   if (both && !isHostLabel(box.title, '')) return false;

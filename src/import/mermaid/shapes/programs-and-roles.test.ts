@@ -80,3 +80,14 @@ it('marks a VIP with lines to the masters as a guess, also next to a VRRP pair',
     v[VIP 10.3.0.9] --> a[master-1] & b[master-2] & c[master-3]`);
   expect(leftOut).toEqual(['guessed-kube-vip']);
 });
+
+it.each([
+  ['10.3.0.6', '10.3.0.7', 2],
+  ['10.3.0.6', '10.3.0.6', 1],
+  ['10.3.0.6', '127.0.0.1', 1],
+])('a box with parts at %s and %s has %i hosts', async (first, second, count) => {
+  const { hosts } = await importDiagram(
+    `subgraph b[Server room B]\nm[master1 ${first}]\nw[worker1 ${second}]\nend`,
+  );
+  expect(hosts).toHaveLength(count);
+});

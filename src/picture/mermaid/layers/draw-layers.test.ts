@@ -157,7 +157,7 @@ it('lets no arrow name just one load balancer if their frame needs any one of th
       }
       const [layers = '', zones = ''] = layersAndZones(topologySchema.parse(design));
       const label = /-->\|"?(.*?)"?\| layer-balancers$/m.exec(layers)?.[1];
-      if (label === undefined || !/layer-balancers\[.*needs 1 of [2-9]/.test(layers)) return;
+      fc.pre(label !== undefined && /layer-balancers\[.*needs 1 of [2-9]/.test(layers));
       count(layers);
       expect(label).not.toMatch(/^(?:directly )?to(?: |<br\/>)[^,]*$/);
       expect(zones).not.toContain('directly to');
