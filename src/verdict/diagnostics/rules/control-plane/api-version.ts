@@ -19,7 +19,8 @@ export const rule = ruleOnDesign({
     old: 'The bundle uses kubeadm config API v1beta4, which kubeadm {version} does not support. It needs 1.{least} or later.',
   },
   why: 'kubeadm init and kubeadm join stop at an unknown config API version. All Kubernetes versions before 1.31 are end of life.',
-  remedy: 'Use Kubernetes 1.31 or later, preferably a supported version.',
+  remedy:
+    'Use Kubernetes 1.31 or later, preferably a supported version. If the cluster already runs, set `checks.running` to true.',
   field: 'kubernetesVersion',
   brief: { en: 'kubeadm {version} is too old for the config files' },
   references: [
