@@ -10,8 +10,14 @@ export function watchForLostFocus(): void {
   let region: Element | null = null;
   /** The shape that had the focus last. */
   let shape: HTMLElement | undefined;
+  // Watches the element that `restoreFocus` chose, until the focus moves on. That element can be
+  // removed too: a row in Problems goes when the verdict of the edit arrives.
+  const removals = new MutationObserver(() => {
+    if (last?.isConnected === false) restoreFocus();
+  });
   const remember = ({ target }: FocusEvent): void => {
     if (!(target instanceof Element)) return;
+    removals.disconnect();
     last = target;
     region = target.closest('[data-region]');
     if (target instanceof HTMLElement && target.matches('.react-flow__node')) shape = target;
@@ -26,6 +32,7 @@ export function watchForLostFocus(): void {
     const onCanvas = shape !== undefined && isShown(shape) ? shape : canvas && firstTabStop(canvas);
     const stop = (region !== canvas && region && firstTabStop(region)) || onCanvas;
     stop?.focus({ preventScroll: stop === shape });
+    removals.observe(body, { childList: true, subtree: true });
   };
   // Wait, because other code may restore the focus itself. A menu does so only after its animation.
   const onKeyUp = (): void => {
