@@ -9,6 +9,7 @@ import type { Topology } from '../../src/design/model/topology.ts';
 import { writeDocument } from '../../src/design/persistence/write-document.ts';
 import { simulatedHosts } from '../../src/testing/hosts/simulated-hosts.ts';
 import { commandLine } from './command-line.ts';
+import { requiredLanguageCases } from '../../src/testing/texts/may-lack-chinese.ts';
 import { shiftedClockVariables } from '../support/clock.ts';
 
 // A reader's walk through the manual: the blocks of its pages, in a shell, in one folder. The
@@ -169,7 +170,10 @@ it('“Put diagrams into your docs” shows the Mermaid text, and keeps a pictur
   mkdirSync(path.join(folder, 'docs'), { recursive: true });
   save('docs/architecture.md', blocksOf('diagrams', 'markdown'));
   followed('diagrams');
-  for (const [language, page] of Object.entries({ en: 'diagrams', zh: 'diagrams.zh-CN' })) {
+  for (const [language, page] of requiredLanguageCases(
+    ['en', 'diagrams'],
+    ['zh', 'diagrams.zh-CN'],
+  )) {
     const drawn = typed([`quorate render prod.topology.yaml --no-design --language ${language}`]);
     expect(blocksOf(page, 'mermaid')).toEqual([drawn.slice(drawn.indexOf('flowchart'))]);
   }
@@ -186,7 +190,9 @@ it('the example pages are up to date', async () => {
   // The newest patch release changes too often to rewrite the example each time.
   design.cluster.kubernetesVersion = saved.cluster.kubernetesVersion;
   expect(saved).toEqual(JSON.parse(writeDocument(design)));
-  const pages = ['README.md', 'README.zh-CN.md'].map((name) => path.join(examples, name));
+  const pages = requiredLanguageCases('README.md', 'README.zh-CN.md').map((name) =>
+    path.join(examples, name),
+  );
   expect(await quorate(['render', '--check', ...pages])).toEqual({ status: 0, out: '', err: '' });
 });
 
@@ -194,10 +200,9 @@ it('“k3s, RKE2, Talos and k0s” ends with a zip for k3s', () => {
   expect(followed('installers')).toContain('install your cluster with k3s');
 });
 
-it.each([
-  ['choosing.md', 'en'],
-  ['choosing.zh-CN.md', 'zh'],
-])('%s states the verdicts of its designs', async (page, language) => {
+const choosingPages = requiredLanguageCases(['choosing.md', 'en'], ['choosing.zh-CN.md', 'zh']);
+
+it.each(choosingPages)('%s states the verdicts of its designs', async (page, language) => {
   const text = readFileSync(path.join(root, 'docs', page), 'utf8');
   const rows = [...text.matchAll(/\((choices\/[^)]+)\) \| ([^|]+) \|/g)];
   expect(rows).toHaveLength(13);

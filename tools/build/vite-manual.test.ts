@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { indexSections, type ManualSection } from '../../src/page/manual/search-index.ts';
+import { requiredLanguageCases } from '../../src/testing/texts/may-lack-chinese.ts';
 import { manualTexts } from './vite-manual.mjs';
 
 const files = manualTexts();
@@ -22,10 +23,9 @@ const questions = [
   ['How do I add a node?', '如何添加节点？', /#add-a-node$/],
 ] as const;
 
-describe.each([
-  ['en', 0],
-  ['zh-CN', 1],
-] as const)('the search in %s', (language, column) => {
+const languages = requiredLanguageCases(['en', 0], ['zh-CN', 1]);
+
+describe.each(languages)('the search in %s', (language, column) => {
   const sections = sectionsIn(language);
   const search = indexSections(sections);
 

@@ -51,7 +51,8 @@ async function runStep(step, ran, isBeside) {
   console.log(`\n── ${title}: npm run ${script}${isBeside ? ', beside the next steps' : ''}`);
   const { ok, problem, output } = await run(script, args);
   const seconds = (performance.now() - start) / 1000;
-  if (output !== undefined) console.log(`\n── npm run ${script} has ended\n${output}`);
+  if (output !== undefined)
+    console.log(`\n── npm run ${script} has ${ok ? 'passed' : 'FAILED'}\n${output}`);
   if (problem) console.log(`${title}: ${problem}`);
 
   if (!report || (kind !== 'vitest' && kind !== 'playwright')) {
