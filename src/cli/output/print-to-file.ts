@@ -1,7 +1,7 @@
-import { localizedTexts, message, type WrittenText } from '../../design/model/message.ts';
+import { localizedTexts, message, type Message, type WrittenText } from '../../design/model/message.ts';
 import type { YamlValue } from '../../format/yaml.ts';
 import { CliError } from '../cli-error.ts';
-import { FormatRefused, textOption, type CliCommand, type Invocation } from '../command.ts';
+import { FormatRefused, logMessage, textOption, type CliCommand, type Invocation } from '../command.ts';
 import { isFolder } from '../input/files-below.ts';
 import { outputFormatOfPath } from './extensions.ts';
 import { replaceNothing } from './replace-rules.ts';
@@ -10,6 +10,7 @@ import { outputPathOption, writeOutput } from './write-output.ts';
 const texts = localizedTexts({
   format:
     '{path}: this output cannot be {format}. Choose a name for one of its formats: {formats}.',
+  exit: 'Exit {status} because of the result in {path}.',
 });
 
 /** Runs a command that was given `-o`. The extension decides the format, unless `--format` does. */
@@ -39,11 +40,13 @@ async function printToFile(command: CliCommand, invocation: Invocation): Promise
   if (path === undefined) return command.run({ ...invocation, options });
   const named = options['format'] === undefined ? outputFormatOfPath(path) : undefined;
   const parts: string[] = [];
+  let reason: Message | undefined;
   const status = await command
     .run({
       ...invocation,
       options: { ...options, format: options['format'] ?? (named === 'yaml' ? 'json' : named) },
       environment: { ...invocation.environment, print: (text) => void parts.push(text) },
+      explainExit: (given) => void (reason = given),
     })
     .catch((error: unknown) => {
       if (!(error instanceof FormatRefused) || named === undefined) throw error;
@@ -54,6 +57,8 @@ async function printToFile(command: CliCommand, invocation: Invocation): Promise
   // Never overwrites without `--force`, because an old report cannot be distinguished from a user's
   // file.
   await writeOutput([{ path, content }], replaceNothing, invocation);
+  if (status !== 0) reason ??= message(texts.exit, { status, path });
+  if (reason !== undefined) logMessage(invocation, reason);
   return status;
 }
 
