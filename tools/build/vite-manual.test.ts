@@ -20,6 +20,8 @@ const questions = [
   ['upgrade kubernetes', '升级 Kubernetes', /#upgrade-kubernetes$/],
   ['ingress', 'ingress', /my-ingress$/],
   ['renew certificates', '证书续期', /#renew-the-certificates$/],
+  ['offline install', '离线安装', /#install-offline/],
+  ['connect load balancer', '连接负载均衡器', /#connect-a-load-balancer/],
   ['How do I add a node?', '如何添加节点？', /#add-a-node$/],
 ] as const;
 
