@@ -1,21 +1,9 @@
-import { spawnSync } from 'node:child_process';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
-import { verbatim, type Message } from '../../design/model/message.ts';
+import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { verbatim } from '../../design/model/message.ts';
 import { retryCommand } from '../shell/remote.ts';
 import { runnerParts, runnerScriptLines } from './runner-files.ts';
 import { runnerTexts } from './texts.ts';
-import { stepScriptFiles, type StepScript } from './step-script.ts';
 import {
   interactiveCommands,
   byHand,
@@ -24,66 +12,16 @@ import {
   failureHint,
   stepReminder,
   commandsWithOutput,
-  type Step,
 } from '../shell/step.ts';
+import {
+  logCommand,
+  pathInFolder,
+  workInScriptFolder,
+  writeScriptWith,
+  writeStepScript,
+} from '../../testing/outputs/step-script-folder.ts';
 
-let folder: string;
-beforeEach(() => {
-  folder = mkdtempSync(path.join(tmpdir(), 'quorate-setup-'));
-});
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
-
-const pathInFolder = (name: string): string => path.join(folder, name);
-const logCommand = (word: string) => stepCommands(`echo ${word} >>did`);
-
-/**
- * A stub of `./on` for one master. It runs the command locally, with `/etc` redirected to the
- * test's folder.
- */
-const on = `#!/bin/sh
-for last; do :; done
-sh -c "$(printf %s "$last" | sed 's#/etc/#etc/#g')" | sed 's/^/master: /'
-`;
-
-type Part = Partial<Step> & { readonly confirm?: Message };
-
-/** Writes the script of some steps. Returns a function that runs it and reports its calls. */
-function writeScriptWith(more: Partial<StepScript>, ...parts: readonly Part[]) {
-  const steps = parts.map(({ confirm, ...part }, number) => ({
-    number: number + 1,
-    settings: { keepers: 'master' },
-    confirm,
-    step: {
-      title: verbatim(`part ${number}`),
-      run: [],
-      check: [],
-      undo: [logCommand('undo')],
-      ...part,
-    },
-  }));
-  const variables = { cluster: 'shop', all_masters: 'master', final_masters: 'master' };
-  const files = stepScriptFiles({
-    kind: 'change',
-    header: 'test',
-    variables,
-    steps,
-    procedures: {},
-    language: 'en',
-    ...more,
-  });
-  for (const each of ['runner', 'etc/kubernetes/admin.conf'])
-    mkdirSync(pathInFolder(each), { recursive: true });
-  for (const file of files) writeFileSync(pathInFolder(file.path), file.content);
-  writeFileSync(pathInFolder('on'), on, { mode: 0o755 });
-  return (args: readonly string[] = [], input = '') => {
-    writeFileSync(pathInFolder('did'), '');
-    const ran = spawnSync('sh', ['change.sh', ...args], { cwd: folder, encoding: 'utf8', input });
-    const did = readFileSync(pathInFolder('did'), 'utf8').split('\n').filter(Boolean);
-    return { status: ran.status, did, said: ran.stdout + ran.stderr };
-  };
-}
-
-const writeStepScript = (...parts: readonly Part[]) => writeScriptWith({}, ...parts);
+workInScriptFolder();
 
 it('runs the commands and checks of each step once, and no roll back', () => {
   const run = writeStepScript(
@@ -369,31 +307,6 @@ it('says once where to look while a check keeps failing', () => {
     });
   expect(attempts(2)().said).not.toContain('still');
   expect(attempts(20)().said.match(/still.*logs\/1-check-1\.log/g)).toHaveLength(1);
-});
-
-/** Runs `commands` with the functions of `runner/steps.sh`. Messages are printed as their keys. */
-function callRunner(commands: string): string {
-  writeScriptWith({}, {});
-  const script = `. runner/steps.sh; logs=.; tell() { echo "$1"; }; ${commands}`;
-  return spawnSync('sh', ['-c', script], { cwd: folder, encoding: 'utf8' }).stdout;
-}
-
-it('repeats a line of progress after a silent minute', () => {
-  const everyTwentySeconds = 'seconds=0; clock() { seconds=$((seconds + 20)); }; echo >said';
-  const said = callRunner(
-    `${everyTwentySeconds}; yes 'began a /init.sh' | head -n 5 | follow loud`,
-  );
-  expect(said.match(/doesInit/g)).toHaveLength(2);
-});
-
-it.each([
-  ['kubectl wait --for=condition=Ready --timeout=10s node/b node/c', 'b,c: doesReady'],
-  ['{ kubectl drain --ignore-daemonsets --timeout=10m b; }', 'b: doesDrain'],
-  ['kubectl wait --for=condition=Ready --timeout=10s node/b || kubectl get pods', 'b: doesReady'],
-  ['ls /etc', ''],
-])('names the nodes and the work of “%s”, or prints no line', (command, line) => {
-  const said = callRunner(`echo >said; part=check; echo 'began a ${command}' | follow loud`);
-  expect(said.replace(/\d+:\d+/, '').trim()).toBe(line);
 });
 
 it('does not begin while a host that is said to be lost still runs', () => {

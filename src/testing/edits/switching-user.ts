@@ -13,6 +13,7 @@ import {
 import { effectsOfSwitch, wordEffects } from '../../verdict/advice/switches/describe-switch.ts';
 import { planSwitch } from '../../verdict/advice/switches/plan-switch.ts';
 import { switchFront } from '../../verdict/advice/switches/switch-front.ts';
+import { topology } from '../topology-builder.ts';
 
 export const optionsOfChooser: Readonly<Record<Chooser, readonly string[]>> = {
   installer: Object.keys(properties.cluster.rows.installer.choices),
@@ -71,4 +72,20 @@ export class SwitchingUser {
     this.past.push(this.design);
     this.design = index.topology;
   }
+}
+
+/** A user whose design has unusual settings, so that a lost one shows. */
+export const withNginx = (): SwitchingUser =>
+  new SwitchingUser(
+    topology()
+      .loadBalancers(2, { software: 'nginx', healthCheck: 'tcp', port: 9443 })
+      .controlPlanes(3)
+      .externalEtcd(3)
+      .workers(2)
+      .vip('10.0.0.100', { virtualRouterId: 77 })
+      .build(),
+  );
+
+export function setAddress(user: SwitchingUser, name: string, address: string): void {
+  user.edit((draft) => draft.patch('hosts', user.host(name).id, { addresses: [address] }));
 }
