@@ -49,9 +49,8 @@ it('shows the cause in the colour of the verdict, and red exactly if --fail-on r
     for (const { severity, shownAs, isCause } of diagnostics)
       expect(shownAs).toBe(isCause && severity !== 'error' ? ofVerdict : severity);
     const isRecoloured = diagnostics.some(({ severity, shownAs }) => severity !== shownAs);
-    expect(verdictReport(index, 'en')).toContain(
-      isRecoloured ? `Cause of the ${colour} verdict: ` : '',
-    );
+    const namesCause = verdictReport(index, 'en').includes(`Cause of the ${colour} verdict: `);
+    expect(namesCause).toBe(isRecoloured);
     if (colour !== undefined) seen[colour](design);
   });
   await fc.assert(property, { numRuns: Math.max(60, fc.readConfigureGlobal().numRuns ?? 0) });
