@@ -3,8 +3,8 @@ import type { Topology } from '../model/topology.ts';
 
 /**
  * Returns the ids that mean one host in `before` and another in `after`, with those of the
- * components that both hosts have. `freeId` gives a new host the id of a removed one, so two hosts
- * with one id are told apart if their names, addresses and roles all differ.
+ * components that both hosts have. `freeId` can give a new host the id of a removed one. Two hosts
+ * with the same id count as different if their names, addresses and roles all differ.
  */
 export function reusedIds(before: Topology, after: Topology): ReadonlySet<string> {
   const earlier = new Map(before.hosts.map((host) => [host.id, host]));

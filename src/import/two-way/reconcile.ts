@@ -1,5 +1,5 @@
 import type { Command } from '../../design/commands/command.ts';
-import type { Localized, Message } from '../../design/model/message.ts';
+import type { Message } from '../../design/model/message.ts';
 import type { ShapeMeaning, ViewId, ViewOptions } from '../../picture/mermaid/view.ts';
 import type { Flowchart } from '../flowchart.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -8,14 +8,13 @@ import { withoutJunctions } from '../mermaid/simplify/flowchart-junctions.ts';
 import { extractNoteShapes } from '../mermaid/simplify/flowchart-notes.ts';
 import { extractLocationLines } from '../mermaid/simplify/flowchart-places.ts';
 import { flattenLayers } from '../mermaid/own-views/layers/flatten-layers.ts';
-import { layerPatterns } from '../mermaid/own-views/layers/words.ts';
-import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import { firstLine } from '../mermaid/shapes/roles.ts';
 import { furtherRolesOf, omittedRoleOf } from '../mermaid/own-views/zone-columns.ts';
 import { indexFlowchart, compareCharts, type TextShape } from './comparison.ts';
 import { planWorkerCountEdit } from './counts.ts';
 import { planApplianceEdits } from './device-edits.ts';
 import { planEdgeEdits } from './edges.ts';
+import { noteIgnoredEdits } from './ignored-edits.ts';
 import { planLabelEdit } from './labels.ts';
 import {
   planNewLayerShapes,
@@ -83,24 +82,7 @@ export function reconcileTextEdits(
   planNewShapes(newShapes);
   planNewLayerShapes(newShapes);
   planSubgraphMoves(places);
-  const changed = [...edited.shapes.values()].flatMap((is) => {
-    const was = old.shapes.get(comparison.before.get(is.id) ?? '');
-    return was === undefined || was.label === is.label || is.stated?.isUnnamed === true
-      ? []
-      : [{ was, is }];
-  });
-  const relabelled = new Set(changed.map(({ is }) => shapes.get(is.id)?.elements[0] ?? ''));
-  for (const { was, is } of changed) {
-    const meaning = shapes.get(is.id);
-    const isCount =
-      meaning === undefined && planWorkerCountEdit(plan, was, is, shapes.get(is.parent ?? ''));
-    if (!isCount) planLabelEdit(plan, meaning, was, is, relabelled);
-  }
-  for (const is of edited.shapes.values()) {
-    const was = old.shapes.get(comparison.before.get(is.id) ?? '');
-    if (was !== undefined)
-      planShapeSettingEdits(plan, shapes.get(is.id)?.elements ?? [], was.stated, is);
-  }
+  const changed = planLabelAndSettingEdits(plan, old, edited, comparison.before, shapes);
   const meanings = { plan, before: comparison.before, shapes, oldShapes: known.shapes };
   const isInFrame = (id: string): boolean => {
     const box = text.subgraphs.find(({ members }) => members.includes(id));
@@ -126,24 +108,7 @@ export function reconcileTextEdits(
     const patch = { [view]: { ...base.views[view], direction } };
     plan.run({ type: 'update-settings', part: 'views', patch }, text.direction);
   }
-  const lists = new Map(known.flowchart.vertices.map(({ id, hosts }) => [id, hosts]));
-  const isListEdited = text.vertices.some(
-    ({ id, hosts }) => hosts && lists.get(id) && !sameValue(hosts, lists.get(id)),
-  );
-  if (isListEdited && plan.commands.length === 0)
-    plan.addNote({ en: 'Comments do not change the design. Edit these workers in “Hosts”.' }, {});
-  const drawnLabels = new Set(labelsIn(known.flowchart).map(String));
-  const [, typed] =
-    labelsIn(text).find(
-      (each) => !drawnLabels.has(String(each)) && !layerPatterns.reworded.test(each[1]),
-    ) ?? [];
-  const { guides } = known.flowchart;
-  if (guides && !sameValue(guides.margin, text.guides?.margin)) plan.addNote(marginEdited, {});
-  else if (guides && !sameValue(guides.cards, text.guides?.cards))
-    plan.noteIfUnchanged(cardEdited, {});
-  const isLayered = !guides && oldPlain.vertices.some(({ stated }) => stated !== undefined);
-  if (isLayered && typed !== undefined && plan.notes.length === 0)
-    plan.noteIfUnchanged(followsDesign, { label: oneLine(typed) });
+  noteIgnoredEdits(plan, known.flowchart, oldPlain, text);
   const notes = [
     ...plan.notes,
     ...remarks.filter((each) => !oldRemarks.some((other) => sameValue(each, other))),
@@ -151,28 +116,38 @@ export function reconcileTextEdits(
   return { commands: plan.commands, notes, topology: plan.topology };
 }
 
-const marginEdited: Localized = {
-  en: 'Only hosts and locations can be changed here, so Apply discards your other edits. To keep their wording, copy the text. To change connections, use the view “Cluster”.',
-};
+type IndexedChart = ReturnType<typeof indexFlowchart>;
 
-const cardEdited: Localized = {
-  en: 'A card such as “etcd on cp-1” follows its host, so edit the host’s line, or use the view “Cluster”.',
-};
-
-const followsDesign: Localized = {
-  en: '“{label}” changes nothing, because these words follow from the design. Edit the shape with the host’s name, or use “Hosts”.',
-};
-
-function labelsIn({
-  vertices,
-  edges,
-  subgraphs,
-}: Flowchart): (readonly [id: string, label: string])[] {
-  return [
-    ...vertices.map(({ id, label }) => [id, label] as const),
-    ...edges.flatMap(({ to, label }) => (label === undefined ? [] : [[to, label] as const])),
-    ...subgraphs.map(({ id, title }) => [id, title] as const),
-  ];
+/**
+ * Plans the edits inside the shapes that both texts have. Returns the shapes whose label has changed.
+ * @param oldIds the id that each shape of `edited` has in `old`
+ */
+function planLabelAndSettingEdits(
+  plan: TextEdits,
+  old: IndexedChart,
+  edited: IndexedChart,
+  oldIds: ReadonlyMap<string, string>,
+  shapes: ReadonlyMap<string, ShapeMeaning>,
+) {
+  const changed = [...edited.shapes.values()].flatMap((is) => {
+    const was = old.shapes.get(oldIds.get(is.id) ?? '');
+    return was === undefined || was.label === is.label || is.stated?.isUnnamed === true
+      ? []
+      : [{ was, is }];
+  });
+  const relabelled = new Set(changed.map(({ is }) => shapes.get(is.id)?.elements[0] ?? ''));
+  for (const { was, is } of changed) {
+    const meaning = shapes.get(is.id);
+    const isCount =
+      meaning === undefined && planWorkerCountEdit(plan, was, is, shapes.get(is.parent ?? ''));
+    if (!isCount) planLabelEdit(plan, meaning, was, is, relabelled);
+  }
+  for (const is of edited.shapes.values()) {
+    const was = old.shapes.get(oldIds.get(is.id) ?? '');
+    if (was !== undefined)
+      planShapeSettingEdits(plan, shapes.get(is.id)?.elements ?? [], was.stated, is);
+  }
+  return changed;
 }
 
 /**

@@ -16,7 +16,7 @@ const texts = localizedTexts({
 });
 
 /** The properties that only say how the parts are connected, or where a value came from. */
-const noSettings =
+const structuralProperties =
   'name host members devices faults waivers examples unknown leftOut imported'.split(' ');
 
 /**
@@ -29,7 +29,7 @@ export function changedSettingsOf(
   after: TopologyIndex,
   skipped: readonly string[],
 ): Record<'changes' | 'drops', Message[]> {
-  const unlisted = new Set([...noSettings, ...skipped]);
+  const unlisted = new Set([...structuralProperties, ...skipped]);
   const [was, is] = [before.topology, after.topology];
   const describer = new DiffDescriber(was, is);
   const lists = { changes: new Map<string, Message>(), drops: new Map<string, Message>() };

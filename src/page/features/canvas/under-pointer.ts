@@ -6,7 +6,8 @@ import type { MouseEvent } from 'react';
 import { elementOfLine } from './scene/links.ts';
 
 /**
- * All links that share the line under the pointer. If some belong to a selected shape, only these.
+ * The ids of the links under the pointer, which can share one line. If some of them belong to a
+ * selected shape, returns only those.
  */
 export function linkIdsUnderPointer({ clientX, clientY }: MouseEvent): string[] {
   const edges = document
@@ -17,13 +18,16 @@ export function linkIdsUnderPointer({ clientX, clientY }: MouseEvent): string[] 
   return [...new Set(chosen.map((edge) => elementOfLine(edge.dataset['id'] ?? '')))];
 }
 
-/** The bar of a role through which `event` fell to its card. Undefined elsewhere. */
+/**
+ * The role's bar at the position of `event`, if the event's target is that role's host card. Bars let
+ * pointer events pass through, so that a host can be dragged by any part of its card.
+ */
 export function barUnderPointer(event: MouseEvent): HTMLElement | undefined {
   const { target, clientX: x, clientY: y } = event;
   const card = target instanceof Element && target.closest<HTMLElement>('.react-flow__node-host');
   // The menu key and screen readers also send a position, but mean the card, wherever the mouse is.
-  if (!card || (event.type !== 'pointerdown' && event.detail === 0 && event.button !== 2))
-    return undefined;
+  const isFromPointer = event.type === 'pointerdown' || event.detail > 0 || event.button === 2;
+  if (!card || !isFromPointer) return undefined;
   const bars = `[data-bar-of="${CSS.escape(card.dataset['id'] ?? '')}"]`;
   return Array.from(document.querySelectorAll<HTMLElement>(bars)).find((bar) => {
     const { left, right, top, bottom } = bar.getBoundingClientRect();
@@ -31,7 +35,7 @@ export function barUnderPointer(event: MouseEvent): HTMLElement | undefined {
   });
 }
 
-/** Repeats a click or double click on the bar that it fell through, instead of on the card. */
+/** Sends a click or double click on a card to the role's bar under the pointer, if there is one. */
 export function passClickToBar(event: MouseEvent): void {
   const bar = barUnderPointer(event);
   if (bar === undefined) return;

@@ -1,4 +1,7 @@
-/** This file gives the endpoint after a switch the address that the user typed for an earlier one. */
+/**
+ * This file gives the endpoint after a switch the address that the user typed for an earlier one.
+ * For example, a VIP that was typed under keepalived is also the address of kube-vip.
+ */
 import type { DesignDraft } from '../../../design/commands/draft.ts';
 import { takenAddresses } from '../../../design/commands/parts/free-addresses.ts';
 import { hostsOf } from '../../../design/graph/domains.ts';
@@ -29,7 +32,7 @@ const hasAddressFor = (earlier: TopologyIndex, now: TopologyIndex): boolean =>
   (ipFamily(apiAddressOf(earlier)) !== undefined ||
     endpointOf(earlier)?.kind === endpointOf(now)?.kind);
 
-/** Whether the API has an IP address in a network without hosts, where it can be no VIP. */
+/** Whether the API's IP address is outside the networks of all hosts. No host can hold it as a VIP. */
 function isApiOutsideHosts(index: TopologyIndex): boolean {
   const address = apiAddressOf(index);
   const isNear = (each: string) => cidrContains(subnetOf(index, each)?.cidr ?? '', address);

@@ -9,7 +9,8 @@ import { isEdited, presentIdsOf, type Departure } from './departure.ts';
 
 /**
  * Gives back the waivers and open questions that only switches have removed. A question returns with
- * the assumed value that it is about, which would otherwise pass for the user's.
+ * the assumed value that it is about, which would otherwise pass for the user's. For example, a waiver
+ * for lb-1 leaves with that host, and returns with it.
  * @param isWanted selects the elements whose entries return. The design as a whole has the id `''`.
  */
 export function recallChecks(

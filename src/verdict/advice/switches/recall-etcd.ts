@@ -13,7 +13,8 @@ import { recallHosts } from './recall-hosts.ts';
 /**
  * Makes etcd external again. Stacking has made the numbers of masters and members equal, which this
  * undoes unless the user has changed them since. External etcd that ran on the masters stays there.
- * Returns the names of the hosts with new suggestions.
+ * For example, three masters with five external members have five members again after stacking and
+ * switching back. Returns the names of the hosts with new suggestions.
  * @param edit the ordinary switch
  */
 export function recallExternalEtcd(

@@ -83,7 +83,7 @@ function departureFrom(design: Topology, later: readonly Topology[]): Departure 
 
 /**
  * Gives each host that `draft` has made up the values of a lost host of its role, and returns their
- * names. Not in a running cluster, where a user deletes a dead host in order to replace it.
+ * names. A running cluster gets no host back, because its user deletes a failed host to replace it.
  * @param past the designs of the undo history, oldest first
  */
 export function recallLostHosts(

@@ -74,11 +74,11 @@ export function problemCountsLine({ index, diagnostics, waived }: Checked): Mess
 
 /**
  * The text of `check` below the counts: the cause of the verdict, the other problems by severity,
- * what was left out, and the values to fill in.
+ * the parts that an import left out, and the values to fill in.
  * @param isVerbose whether each problem and each value gets its own entry
  * @param commands they follow the cause, because they settle the verdict
  */
-export function checkResultBlocks(
+export function problemListBlocks(
   design: CheckedDesign,
   isVerbose: boolean,
   commands: BlockPart,

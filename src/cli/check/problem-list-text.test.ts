@@ -5,12 +5,12 @@ import type { Waiver } from '../../design/model/topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { checkResultJson } from './check-json.ts';
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
-import { checkResultBlocks } from './check-result-text.ts';
+import { problemListBlocks } from './problem-list-text.ts';
 import type { Checked } from './checked.ts';
 
 const checkResultText = (checked: Checked, language: 'en', isVerbose = false): string =>
   printTerminal(
-    checkResultBlocks({ file: 'a', source: { path: 'a', text: '' }, checked }, isVerbose, false),
+    problemListBlocks({ file: 'a', source: { path: 'a', text: '' }, checked }, isVerbose, false),
     language,
   );
 

@@ -1,0 +1,61 @@
+import type { Localized } from '../../design/model/message.ts';
+import { sameValue } from '../../design/model/utils/same-value.ts';
+import type { Flowchart } from '../flowchart.ts';
+import { layerPatterns } from '../mermaid/own-views/layers/words.ts';
+import { oneLine } from '../mermaid/shapes/label-readings.ts';
+import type { TextEdits } from './text-edits.ts';
+
+const marginEdited: Localized = {
+  en: 'Only hosts and locations can be changed here, so Apply discards your other edits. To keep their wording, copy the text. To change connections, use the view “Cluster”.',
+};
+
+const cardEdited: Localized = {
+  en: 'A card such as “etcd on cp-1” follows its host, so edit the host’s line, or use the view “Cluster”.',
+};
+
+const followsDesign: Localized = {
+  en: '“{label}” changes nothing, because these words follow from the design. Edit the shape with the host’s name, or use “Hosts”.',
+};
+
+/**
+ * Adds a note for the edits of `text` that cannot change the design, so that none is lost in silence.
+ * @param drawn the text as Quorate drew it
+ * @param flattened `drawn` without its layers
+ */
+export function noteIgnoredEdits(
+  plan: TextEdits,
+  drawn: Flowchart,
+  flattened: Flowchart,
+  text: Flowchart,
+): void {
+  const lists = new Map(drawn.vertices.map(({ id, hosts }) => [id, hosts]));
+  const isListEdited = text.vertices.some(
+    ({ id, hosts }) => hosts && lists.get(id) && !sameValue(hosts, lists.get(id)),
+  );
+  if (isListEdited && plan.commands.length === 0)
+    plan.addNote({ en: 'Comments do not change the design. Edit these workers in “Hosts”.' }, {});
+  const drawnLabels = new Set(labelsIn(drawn).map(String));
+  const [, typed] =
+    labelsIn(text).find(
+      (each) => !drawnLabels.has(String(each)) && !layerPatterns.reworded.test(each[1]),
+    ) ?? [];
+  const { guides } = drawn;
+  if (guides && !sameValue(guides.margin, text.guides?.margin)) plan.addNote(marginEdited, {});
+  else if (guides && !sameValue(guides.cards, text.guides?.cards))
+    plan.noteIfUnchanged(cardEdited, {});
+  const isLayered = !guides && flattened.vertices.some(({ stated }) => stated !== undefined);
+  if (isLayered && typed !== undefined && plan.notes.length === 0)
+    plan.noteIfUnchanged(followsDesign, { label: oneLine(typed) });
+}
+
+function labelsIn({
+  vertices,
+  edges,
+  subgraphs,
+}: Flowchart): (readonly [id: string, label: string])[] {
+  return [
+    ...vertices.map(({ id, label }) => [id, label] as const),
+    ...edges.flatMap(({ to, label }) => (label === undefined ? [] : [[to, label] as const])),
+    ...subgraphs.map(({ id, title }) => [id, title] as const),
+  ];
+}
