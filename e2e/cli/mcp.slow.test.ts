@@ -322,3 +322,16 @@ it('answers like the other commands, in the folder and the language that it is g
     await other.client.close();
   }
 });
+
+it.each([
+  ['design', { file: 'drawn.topology.json', from: 'drawn.mmd' }],
+  ['review', { path: 'drawn.mmd' }],
+  ['what_if', { file: 'drawn.mmd' }],
+  ['plan', { from: 'drawn.mmd', to: 'drawn.mmd' }],
+  ['export', { file: 'drawn.mmd', view: 'cluster' }],
+])('%s asks once to compare the hosts of a hand-drawn diagram', async (tool, input) => {
+  const masters = [1, 2, 3].map((n) => `m${n}["cp-${n}<br/>master + etcd"]`).join(' & ');
+  writeFileSync(path.join(work, 'drawn.mmd'), `flowchart TB\n v[kube-vip] --> ${masters}`);
+  const { text } = await agent.call(tool, input);
+  expect(text.match(/Compare the hosts and their roles with your drawing/g)).toHaveLength(1);
+});

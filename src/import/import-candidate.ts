@@ -2,6 +2,7 @@ import type { Flowchart } from './flowchart.ts';
 import type { Message } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 import type { ImportedDesign, ImportFailure } from './importer.ts';
+import type { PageTables } from './page-tables.ts';
 
 /** A part of a file that may be a design: the whole file, or one block of a Markdown page. */
 export interface ImportCandidate {
@@ -28,7 +29,12 @@ export interface ImportCandidate {
   /** The verdict that the title of a Mermaid text states, which no edit of the text updates. */
   readonly statedVerdict?: 'green' | 'other' | undefined;
   /** The parsed diagram, which can be read again with corrections. */
-  readonly drawing?: { readonly flowchart: Flowchart; readonly name: string };
+  readonly drawing?: {
+    readonly flowchart: Flowchart;
+    readonly name: string;
+    /** The tables on the diagram's page, which every reading is compared with. */
+    readonly tables?: PageTables;
+  };
 }
 
 /** Creates a candidate from a complete topology instead of a diagram. */

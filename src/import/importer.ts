@@ -57,6 +57,8 @@ export interface ImportedDesign {
   readonly lists?: readonly TypedList[];
   /** The notes that even a short report shows, such as those on guessed roles. */
   readonly guesses?: readonly Message[];
+  /** What the user is asked to check. Every output shows these once. They change no verdict. */
+  readonly requests?: readonly Message[];
   readonly disagreements?: readonly Disagreement[];
   /** Texts of the diagram that the topology cannot express. */
   readonly kept: readonly string[];

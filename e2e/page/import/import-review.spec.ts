@@ -88,3 +88,20 @@ test('an unrecognised drawing can be corrected by hand', async ({ designer }) =>
   await expect(imports.root.getByRole('alert')).toHaveCount(0);
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(1);
 });
+
+test('a page asks to compare its hosts, and a correction keeps its contradicting table', async ({
+  designer,
+}) => {
+  const masters = [1, 2, 3].map((n) => `m${n}["cp-${n}<br/>master + etcd"]`).join(' & ');
+  const table = '| Host | Role |\n|---|---|\n| cp-1 | master, etcd |\n| cp-2 | master, etcd |';
+  const diagram = `flowchart TB\n v[API VIP 10.20.0.10]\n ${masters}\n u[Users]`;
+  const content = Buffer.from(`${table}\n\n\`\`\`mermaid\n${diagram}\n\`\`\`\n`);
+  await designer.openFiles({ name: 'cluster.md', content });
+  const { imports, canvas } = designer;
+  await expect(imports.root.getByText('Compare the hosts and their roles')).toBeInViewport();
+  await expect(imports.root).toContainText('Does a redundant load balancer answer at 10.20.0.10');
+  await imports.readAs('Users').selectOption('worker');
+  await expect(canvas.shapes('worker')).toHaveCount(1);
+  const { checks } = await designer.topology();
+  expect(checks.leftOut).toEqual([{ kind: 'page-table', place: 'cluster.md:1' }]);
+});

@@ -27,6 +27,8 @@ const mostGuesses = 12;
 export interface DesignSource {
   readonly topology: Topology;
   readonly notes: readonly string[];
+  /** The `notes` that ask the user to check the import. */
+  readonly requests?: readonly string[];
   /** Whether it was read from a list of hosts. */
   readonly isList?: boolean;
 }
@@ -44,6 +46,7 @@ export async function readDesignWithNotes(
 ): Promise<DesignSource & ReadDesign> {
   const { language, say, tell, refuse } = voice;
   const notes: string[] = [];
+  const requests: string[] = [];
   let isList = false;
   const log = (text: string): void => void notes.push(text.split(', ').map(toShortLine).join(', '));
   const takeFirstDesign: TakeImport = async (candidates, config) => {
@@ -62,7 +65,8 @@ export async function readDesignWithNotes(
     notes.unshift(
       ...skippedInputLines(design.topology.checks.leftOut).map(({ whole }) => tell(whole)),
     );
-    notes.push(...design.notes.map(tell));
+    requests.push(...(design.requests ?? []).map(tell));
+    notes.push(...requests, ...design.notes.map(tell));
     const masters = design.topology.components.flatMap(({ kind, name }) =>
       kind === 'control-plane' ? toShortLine(name) : [],
     );
@@ -72,7 +76,7 @@ export async function readDesignWithNotes(
   };
   const design = await readDesign(path, { ...environment, log }, language, takeFirstDesign);
   if (design.from === 'file' && (await isFolder(path))) notes.push(say(texts.inside, { path }));
-  return { ...design, notes, isList };
+  return { ...design, notes, requests, isList };
 }
 
 function guessedElementNotes({ elements }: ImportedDesign, { say }: Voice): string[] {

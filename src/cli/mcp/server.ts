@@ -56,7 +56,10 @@ export function createMcpServer(outer: CliEnvironment, language: Language): McpS
 
 async function callTool(tool: Tool, input: unknown, context: ToolContext): Promise<CallToolResult> {
   try {
-    return { content: [{ type: 'text', text: (await tool.run(input, context)).join('\n') }] };
+    const requests = new Set<string>();
+    const lines = await tool.run(input, { ...context, requests });
+    const unsaid = [...requests].filter((request) => !lines.includes(request));
+    return { content: [{ type: 'text', text: [...lines, ...unsaid].join('\n') }] };
   } catch (error) {
     const isRefusal = error instanceof CliError;
     if (!isRefusal) context.environment.log(String((error as Error).stack));

@@ -13,6 +13,8 @@ export interface ToolContext {
   readonly voice: Voice;
   /** For each file, the design before and after the agent's last change, to notice an undo. */
   readonly written: Map<string, { readonly before: string | undefined; readonly after: string }>;
+  /** Collects the requests of one call's imports, so that the answer of every tool has them. */
+  readonly requests?: Set<string>;
 }
 
 export interface Tool<Input extends z.ZodMiniType = z.ZodMiniType> {
@@ -31,7 +33,9 @@ export function defineTool<Input extends z.ZodMiniType>(definition: Tool<Input>)
 /** Reads whatever the commands take as a design. Files must be below the working folder. */
 export async function readConfinedDesign(
   path: string,
-  { environment, voice }: ToolContext,
+  { environment, voice, requests }: ToolContext,
 ): Promise<DesignSource> {
-  return readDesignWithNotes(await confinedSource(path, voice), environment, voice);
+  const design = await readDesignWithNotes(await confinedSource(path, voice), environment, voice);
+  for (const request of design.requests ?? []) requests?.add(request);
+  return design;
 }

@@ -1,6 +1,7 @@
 import type { FlowchartParser } from '../flowchart.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { mermaidBlocks, type CodeBlock } from '../markdown-blocks.ts';
+import { comparedWithTables } from '../page-tables.ts';
 import { sanitizeMermaidSource } from './parse/mermaid-source.ts';
 import type { Correction } from './corrections.ts';
 import { readFlowchart } from './read-flowchart.ts';
@@ -75,11 +76,12 @@ export function importParsedDiagram(
   corrections: readonly Correction[],
 ): Pick<ImportCandidate, 'drawing' | 'result'> {
   const read = readFlowchart(drawing.flowchart, drawing.name, corrections);
+  const design = drawing.tables ? comparedWithTables(read.design, drawing.tables) : read.design;
   return read.ok
-    ? { drawing, result: { ok: true, design: read.design } }
+    ? { drawing, result: { ok: true, design } }
     : {
         drawing,
-        result: { ok: false, failure: { line, message: read.message }, design: read.design },
+        result: { ok: false, failure: { line, message: read.message }, design },
       };
 }
 

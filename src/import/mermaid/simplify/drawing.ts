@@ -56,3 +56,12 @@ export function statedFactsOf(
   // Ignores the stated facts if the user has corrected the shape to another kind.
   return stated?.roles[0] === kind ? stated : undefined;
 }
+
+/** Whether Quorate's own view or a correction of the user says what a part is. No check doubts it. */
+export function isTakenAsStated(
+  drawing: ReadDiagram,
+  { shapes: [shape = ''] }: { readonly shapes: readonly string[] },
+): boolean {
+  const { stated, role } = drawing.original.vertices.get(originalShapeIdOf(drawing, shape)) ?? {};
+  return (stated ?? role ?? interpretationOf(drawing, shape).forced) !== undefined;
+}

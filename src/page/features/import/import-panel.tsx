@@ -59,7 +59,11 @@ export function ImportPanel({ leftOut, questions, onAdd }: ImportPanelProps): Re
             </Button>
           )}
         </div>
-        {!result.ok && <ImportFailureMessage failure={result.failure} />}
+        {result.ok ? (
+          design.requests?.map(say).map((request) => <p key={request}>{request}</p>)
+        ) : (
+          <ImportFailureMessage failure={result.failure} />
+        )}
       </section>
       {leftOut}
       <Disagreements open={open} />

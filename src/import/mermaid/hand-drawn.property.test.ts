@@ -1,0 +1,73 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { importOutcome, openText } from '../../testing/imports/opened-text.ts';
+
+/** A cluster, and the habits of the person who draws it. */
+const sketches = fc.record({
+  stacked: fc.integer({ min: 2, max: 4 }),
+  witnesses: fc.integer({ min: 0, max: 2 }),
+  hasAddresses: fc.boolean(),
+  hasBoxes: fc.boolean(),
+  hasPeerLines: fc.boolean(),
+  /** Whether each member is drawn again, with the name of its host. */
+  repeatsMembers: fc.boolean(),
+  /** Shapes that mention etcd, and have no vote. */
+  extras: fc.subarray(
+    ['etcd', 'etcd cluster', 'etcd learner 8', 'etcd learner 9', 'etcd proxy 7'],
+    {
+      maxLength: 2,
+    },
+  ),
+});
+type Sketch = typeof sketches extends fc.Arbitrary<infer T> ? T : never;
+
+function draw(sketch: Sketch): string {
+  const { stacked, witnesses, hasAddresses, hasBoxes, hasPeerLines, repeatsMembers } = sketch;
+  const lines = ['flowchart TB', 'v["kube-vip 10.20.0.10"]'];
+  for (let n = 1; n <= stacked + witnesses; n += 1) {
+    const host = `srv-${n}${hasAddresses ? `<br/>10.20.0.1${n}` : ''}`;
+    const roles = n <= stacked ? ['master', 'etcd'] : ['etcd'];
+    if (hasBoxes)
+      lines.push(
+        `subgraph h${n}["${host}"]`,
+        ...roles.map((role) => `${role}${n}[${role}]`),
+        'end',
+      );
+    else lines.push(`h${n}["${host}<br/>${roles.join(' + ')}"]`);
+    if (n <= stacked) lines.push(`v --> h${n}`);
+    if (hasPeerLines && n > 1) lines.push(`h${n - 1} <--> h${n}`);
+    if (repeatsMembers && !hasBoxes)
+      lines.push(`h${n} -.-> r${n}["etcd member ${n}<br/>(srv-${n})"]`);
+  }
+  return [...lines, ...sketch.extras.map((label, at) => `h1 & h2 --> x${at}[${label}]`)].join('\n');
+}
+
+const outcomeOf = async (sketch: Sketch) => importOutcome(await openText(draw(sketch), 'a.mmd'));
+
+it('loses or invents no master and no etcd member in silence', async () => {
+  const reached = countCases(15);
+  await fc.assert(
+    fc.asyncProperty(sketches, async (sketch) => {
+      const { hosts, masters, voters, marks } = await outcomeOf(sketch);
+      expect(masters).toBe(sketch.stacked);
+      fc.pre(marks.length === 0);
+      reached(draw(sketch));
+      const members = sketch.stacked + sketch.witnesses;
+      expect({ hosts, voters }).toEqual({ hosts: members, voters: [members] });
+    }),
+    { numRuns: 40 },
+  );
+});
+
+it('gives no vote to a shape that has none', async () => {
+  await fc.assert(
+    fc.asyncProperty(sketches, async (sketch) => {
+      const { voters, verdict } = await outcomeOf(sketch);
+      const members = sketch.stacked + sketch.witnesses;
+      expect(voters[0]).toBeLessThanOrEqual(members);
+      expect(members > 2 || verdict.includes('only 1 of 2 etcd members')).toBe(true);
+    }),
+    { numRuns: 80 },
+  );
+});
