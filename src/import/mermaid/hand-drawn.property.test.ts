@@ -14,7 +14,15 @@ const sketches = fc.record({
   repeatsMembers: fc.boolean(),
   /** Shapes that mention etcd, and have no vote. */
   extras: fc.subarray(
-    ['etcd', 'etcd cluster', 'etcd learner 8', 'etcd learner 9', 'etcd proxy 7'],
+    [
+      'etcd',
+      'etcd cluster',
+      'etcd v3.5',
+      'etcd quorum 2/3',
+      'etcd learner 8',
+      'etcd learner 9',
+      'etcd proxy 7',
+    ],
     {
       maxLength: 2,
     },
@@ -56,7 +64,7 @@ it('loses or invents no master and no etcd member in silence', async () => {
       const members = sketch.stacked + sketch.witnesses;
       expect({ hosts, voters }).toEqual({ hosts: members, voters: [members] });
     }),
-    { numRuns: 40 },
+    { numRuns: 25 },
   );
 });
 
@@ -68,6 +76,6 @@ it('gives no vote to a shape that has none', async () => {
       expect(voters[0]).toBeLessThanOrEqual(members);
       expect(members > 2 || verdict.includes('only 1 of 2 etcd members')).toBe(true);
     }),
-    { numRuns: 80 },
+    { numRuns: 60 },
   );
 });

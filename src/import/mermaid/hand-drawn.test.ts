@@ -32,6 +32,8 @@ describe('the members of a diagram', () => {
     expect(renderMessage(cluster.evidence, 'en')).toBe(
       'Only some of its members are on a master’s host.',
     );
+    const notes = candidate.result.design!.notes.map((note) => renderMessage(note, 'en'));
+    expect(notes.join()).not.toContain('no line from');
   });
 
   it('are marked if no line joins the witness', async () => {
@@ -87,6 +89,11 @@ describe('a doubtful member completes no quorum', () => {
     ['a learner on a master', twoStacked, 'v --> c["cp-3<br/>master + etcd learner"]'],
     ['an external learner', twoMasters, 'a & b --> c[etcd-1] & d[etcd-2] & e[etcd-3 learner]'],
     ['a symbol', twoStacked, 'a & b --> e[(etcd)]'],
+    ['a symbol with a version', twoStacked, 'a & b --> e[(etcd v3)]'],
+    ['a symbol with a port', twoStacked, 'a & b --> e[("etcd<br/>port 2379")]'],
+    ['a symbol with a quorum', twoStacked, 'a & b --> e[("etcd quorum 2 of 3")]'],
+    ['a symbol with an address', twoStacked, 'a & b --> e[("etcd cluster<br/>10.20.0.50")]'],
+    ['a symbol as a box', twoStacked, `${box('etcd cluster', 'x[(cluster state)]')}\na & b --> E`],
     ['a symbol behind members', twoMasters, 'a & b --> c[etcd-1] & d[etcd-2] --> e[(etcd)]'],
     ['a counted symbol', twoStacked, 'a & b --> e["etcd cluster (3 members)"]'],
     ['a second shape of each member', twoStacked, 'a --> c[etcd-1]\nb --> d[etcd-2]'],
