@@ -103,3 +103,16 @@ it('names only a contradicting table beside an embedded design', async () => {
     requests: [expect.stringContaining('table in line 3')],
   });
 });
+
+it.each([cluster, pipeline])('stores the place of a table without its folders', async (diagram) => {
+  const text = page(
+    withAddresses(2),
+    '## More\n',
+    'Pool | Range\n---|---\nall | 10.20.1.1\n',
+    diagram,
+  );
+  const { result } = await openText(text, 'page.md', { path: '/home/ann/page.md' });
+  expect(result.design!.topology.checks.leftOut).toMatchObject([
+    { place: expect.stringMatching(/^page\.md:\d+$/) },
+  ]);
+});
