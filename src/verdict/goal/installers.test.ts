@@ -3,6 +3,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { environments } from '../../design/model/schema/cluster.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { chooseInstaller } from '../../testing/designs/distribution-designs.ts';
+import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { unbuildableOf } from '../judge/judge.ts';
 import { solveGoal } from './answer.ts';
@@ -45,4 +46,11 @@ it.each(environments)('finds only designs that can be built in %s', (environment
     expect(choices[0]?.verdict.likely).toBe('survives');
     expect(choices.flatMap(({ design }) => unbuildableOf(indexTopology(design)))).toEqual([]);
   }
+});
+
+it('states the condition of a load balancer that may run in one zone', () => {
+  const verdictIn = (environment: 'aws' | 'other'): string =>
+    printedVerdict(solveGoal({ ...usualGoal, environment }).choices[0]!.design);
+  expect(verdictIn('other')).toContain('if “api” runs in the zones of all masters');
+  expect(verdictIn('aws')).not.toContain('if “api”');
 });

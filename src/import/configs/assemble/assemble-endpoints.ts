@@ -1,7 +1,8 @@
 import { groupBy } from '../../../design/model/utils/group-by.ts';
 import { isPlainKubeadm, installerOf } from '../../../design/model/control-plane/installer.ts';
 import { localizedTexts, type Localized } from '../../../design/model/message.ts';
-import { cloudProviders, type Cluster } from '../../../design/model/topology.ts';
+import { isKnownCloud } from '../../../design/model/network/environment.ts';
+import type { Cluster } from '../../../design/model/topology.ts';
 import { unexplainedEndpoints, type FoundBalancer } from './assemble-balancers.ts';
 import { installerIn, reportInstallerConflicts } from '../distributions/named-installer.ts';
 import type { FoundVips } from './assemble-vips.ts';
@@ -154,7 +155,7 @@ export function impliedEndpointTarget(
   if (address !== undefined) {
     evidence.addNote(at, texts.unseen, { address });
     const isCloud = evidence.clusters.some(({ settings: { environment = 'other' } }) =>
-      cloudProviders.some((provider) => provider !== 'other' && provider === environment),
+      isKnownCloud(environment),
     );
     return {
       kind: isCloud ? 'cloud-lb' : 'external-lb',
