@@ -244,7 +244,10 @@ stage_images() {
 }
 stage_flannel() {
     rm -rf layer
-    version=$(module Version github.com/flannel-io/flannel) manifest=$(module Dir github.com/flannel-io/flannel)/Documentation/kube-flannel.yml
+    # The manifest and the tags are those that Quorate pins. flanneld itself is built from ../tools/node.
+    version=$flannel
+    folder=$(go mod download -json "github.com/flannel-io/flannel@$version" | sed -n 's/.*"Dir": "\(.*\)".*/\1/p')
+    manifest=$folder/Documentation/kube-flannel.yml
     install -D -m 644 -t "$www/raw.githubusercontent.com/flannel-io/flannel/$version/Documentation" "$manifest"
     add_shell
     add_iptables
@@ -277,7 +280,8 @@ state=''
 for name in addons lists debian layers keys; do stage "$name"; done
 state=$({ echo "$state"; uname -r; cat "$here"/stand-ins/*; } | cksum)
 for name in settings sources; do stage "$name"; done
-state=$({ echo "$state"; cat "$here"/../tools/{kubernetes,node}/go.mod; } | cksum)
+flannel=$(sed -n "s/^const flannelVersion = '\(.*\)';/\1/p" "$here/../../../src/design/site/images.ts")
+state=$({ echo "$state $flannel"; cat "$here"/../tools/{kubernetes,node}/go.mod; } | cksum)
 for release in "${releases[@]}"; do
     bin=$cache/programs-$release/bin
     for name in programs packages images; do stage "$name" "$release"; done

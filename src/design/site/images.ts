@@ -12,18 +12,18 @@ export const nodeProxyImages = {
   nginx: 'docker.io/library/nginx:1.30-alpine',
 } as const;
 
-const flannelVersion = 'v0.28.9';
+const flannelVersion = 'v0.28.11';
 
 /**
  * The network plugin for designs that name none.
- * Source: flannel-io/flannel, Documentation/kube-flannel.yml, of v0.28.9 (2026-08-07).
+ * Source: flannel-io/flannel, Documentation/kube-flannel.yml, of v0.28.11 (2026-11-19).
  */
 export const flannelRelease = {
   manifest: `https://raw.githubusercontent.com/flannel-io/flannel/${flannelVersion}/Documentation/kube-flannel.yml`,
-  sha256: 'e875824be2f552b45711dbda91af81b17eb961d00025d914d9fef18fad8f09c0',
+  sha256: 'ce933683a1bcb3c128f6530ab35a4938e997dbbedb79aca962add63189330fb3',
   images: [
     `ghcr.io/flannel-io/flannel:${flannelVersion}`,
-    'ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3',
+    'ghcr.io/flannel-io/flannel-cni-plugin:v1.10.0-flannel1',
   ],
 } as const;
 

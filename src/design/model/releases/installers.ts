@@ -164,4 +164,10 @@ export function talosMinorFor(kubernetesVersion: string): string {
 export const kubeVipWithoutFailover = 'v1.2.2';
 
 /** The Helm charts of the pod network. Source: tags of cilium/cilium and projectcalico/calico, December 2026. */
-export const pluginChartVersions = { cilium: '1.20.5', calico: 'v3.32.2' } as const;
+export const pluginChartVersions = { cilium: '1.20.6', calico: 'v3.32.2' } as const;
+
+/**
+ * The newest Kubernetes that the pinned Calico is tested with. Source: Calico 3.32, “System
+ * requirements”, August 2026.
+ */
+export const newestKubernetesOfCalico = '1.36';
