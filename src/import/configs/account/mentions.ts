@@ -33,7 +33,8 @@ function keywordsOfRole(role: WordRole, hints: string) {
   return [role, new RegExp(`${roleWordPattern(role, 'name').source}|${hints}`)] as const;
 }
 
-function guessAddressUse(text: string): AddressUse | undefined {
+/** The use that the words of `text` suggest. */
+export function guessAddressUse(text: string): AddressUse | undefined {
   const words = text
     .replace(/([a-z])([A-Z])/g, '$1 $2')
     .toLowerCase()
