@@ -52,6 +52,27 @@ describe('a running cluster and its design', () => {
     expect(found).toMatch(/removed.*lb-1.*master-3/);
   });
 
+  it('do not differ in a Kubernetes version that the running files omit', async () => {
+    const design = { ...pair, cluster: { ...pair.cluster, kubernetesVersion: '1.34.9' } };
+    const files = hostConfigFilesOf(design).map(({ file, text }) => ({
+      file,
+      text: text.replace(/^kubernetesVersion:.*\n/m, ''),
+    }));
+    const result = await compareRunning(design, files);
+    expect(result).toMatchObject({
+      planned: { cluster: { kubernetesVersion: '1.34.9' } },
+      running: { cluster: { kubernetesVersion: '1.34.9' } },
+    });
+  });
+
+  it('differ in a Kubernetes version that the running files state', async () => {
+    const files = hostConfigFilesOf(pair).map(({ file, text }) => ({
+      file,
+      text: text.replace(/^kubernetesVersion:.*/m, 'kubernetesVersion: v1.33.5'),
+    }));
+    expect((await describeDifferences(pair, files)).join('\n')).toContain('1.33.5');
+  });
+
   it('are not compared if the bundle has no such file', async () => {
     const design = topology().stacked(3).kubeVip('10.0.0.100').build();
     const other = hostConfigFilesOf(pair).filter(({ file }) => file.endsWith('haproxy.cfg'));
