@@ -56,12 +56,13 @@ describe('a running cluster and its design', () => {
     const design = { ...pair, cluster: { ...pair.cluster, kubernetesVersion: '1.34.9' } };
     const files = hostConfigFilesOf(design).map(({ file, text }) => ({
       file,
-      text: text.replace(/^kubernetesVersion:.*\n/m, ''),
+      // Only a file with another difference is imported.
+      text: text.replace(/^kubernetesVersion:.*\n/m, '').replace('10.244.0.0', '10.245.0.0'),
     }));
     const result = await compareRunning(design, files);
     expect(result).toMatchObject({
       planned: { cluster: { kubernetesVersion: '1.34.9' } },
-      running: { cluster: { kubernetesVersion: '1.34.9' } },
+      running: { cluster: { kubernetesVersion: '1.34.9', podSubnets: ['10.245.0.0/16'] } },
     });
   });
 
