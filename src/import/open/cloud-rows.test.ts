@@ -24,6 +24,10 @@ describe('a row for the load balancer of a cloud', () => {
     ['Google Cloud load balancer', 'gcp'],
     ['Alibaba Cloud SLB', 'alibaba'],
     ['Tencent CLB', 'tencent'],
+    ['Amazon ELB', 'aws'],
+    ['Aliyun SLB', 'alibaba'],
+    ['阿里云SLB', 'alibaba'],
+    ['腾讯云内网负载均衡', 'tencent'],
   ])('%s is the endpoint', async (role, provider) => {
     const text = listWith(`front,10.0.0.100,zone-redundant,${role}`);
     for (const { topology, leftOut } of await importedAndPasted(text)) {

@@ -1,10 +1,4 @@
-import type { Cloud } from '../../model/network/environment.ts';
-import { cloudProviders } from '../../model/topology.ts';
-import { providerNames } from '../../model/wording/kind-names.ts';
-
-/** Matches the name of `cloud` in lower-case words that have a space on both sides. */
-const namesOf = (cloud: Cloud): RegExp | undefined =>
-  cloud === 'other' ? undefined : new RegExp(` ${providerNames[cloud].en} | ${cloud} `, 'i');
+import { cloudProviders, providers, type Cloud } from '../../model/network/providers.ts';
 
 const balancerWord = /^(?:loadbalanc(?:er|ing)|[cegins]?lb|负载均衡器?){1,2}$/;
 const adjectives = /cloud|internal|external|private|public|network|standard|api|内网| /g;
@@ -21,7 +15,7 @@ export function cloudOfBalancer(role: string): Cloud | undefined {
     .match(/[a-z]+|[^\P{L}a-z]+/gu);
   const text = ` ${words?.join(' ') ?? ''} `;
   return cloudProviders.find((cloud) => {
-    const names = namesOf(cloud);
+    const names = providers[cloud].signs?.words;
     return names?.test(text) && balancerWord.test(text.replace(names, '').replace(adjectives, ''));
   });
 }
