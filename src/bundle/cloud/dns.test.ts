@@ -49,3 +49,19 @@ describe('dns/api.zone', () => {
     }
   });
 });
+
+it.each([
+  ['api.shop.example', true],
+  ['shop-api-0a1b.elb.eu-west-1.amazonaws.com', false],
+])('asks for a record %s only if the name is the user’s', (address, isAsked) => {
+  const design = topology()
+    .stacked(3)
+    .cloudLoadBalancer('aws')
+    .with(({ endpoints }) => Object.assign(endpoints[0]!, { address }))
+    .build();
+  const readme = fileOf(design, 'cloud/aws/README.md');
+  expect([readme.includes('CNAME'), readme.includes('already exists')]).toEqual([
+    isAsked,
+    !isAsked,
+  ]);
+});

@@ -17,7 +17,7 @@ export const rule = ruleOnEtcd({
     member:
       'The backup target of “{cluster}” is on “{host}”, which runs a member. The snapshots are lost with that host.',
   },
-  why: 'A remaining member can rebuild a cluster that has lost its quorum. But if all members are lost, or a mistake damages the data on all of them, only a snapshot brings the data back. Snapshots on the members are lost with them.',
+  why: 'One remaining member can rebuild the cluster. But if all members are lost or their data is damaged, only a snapshot on another host helps.',
   remedy: 'Set a backup target: a host, bucket or share outside the members. Test the restore.',
   references: [
     'etcd, Design of runtime reconfiguration, "Permanent loss of quorum requires new cluster": https://etcd.io/docs/v3.6/op-guide/runtime-reconf-design/',
