@@ -1,7 +1,18 @@
-import { localizedTexts, message, type Message, type WrittenText } from '../../design/model/message.ts';
+import {
+  localizedTexts,
+  message,
+  type Message,
+  type WrittenText,
+} from '../../design/model/message.ts';
 import type { YamlValue } from '../../format/yaml.ts';
 import { CliError } from '../cli-error.ts';
-import { FormatRefused, logMessage, textOption, type CliCommand, type Invocation } from '../command.ts';
+import {
+  FormatRefused,
+  logMessage,
+  textOption,
+  type CliCommand,
+  type Invocation,
+} from '../command.ts';
 import { isFolder } from '../input/files-below.ts';
 import { outputFormatOfPath } from './extensions.ts';
 import { replaceNothing } from './replace-rules.ts';

@@ -4,6 +4,7 @@ import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { inEnglish } from '../../testing/verdict/tell-scenario.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
+import { usualKubernetesVersion } from '../../design/model/releases/installers.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { applyFix } from '../diagnostics/fix.ts';
@@ -191,11 +192,14 @@ it('asks whether an assumed value is right', () => {
     })
     .build();
   const index = indexTopology(design);
+  const kubernetesVersion = usualKubernetesVersion(design.cluster);
   const question = questionOf(index, { fact: 'kubernetes-version' });
-  expect(question && inEnglish(question.text)).toBe('Is 1.34.9 the right Kubernetes version?');
+  expect(question && inEnglish(question.text)).toBe(
+    `Is ${kubernetesVersion} the right Kubernetes version?`,
+  );
   const [answer] = question?.answers ?? [];
   const after = answer && applyFix(design, answer);
-  expect(after?.cluster).toEqual(design.cluster);
+  expect(after?.cluster).toEqual({ ...design.cluster, kubernetesVersion });
   expect(after?.checks.unknown).toEqual([{ fact: 'backup', element: 'etcd' }]);
   expect(questionOf(index, { fact: 'address', element: 'nowhere' })).toBeUndefined();
 });

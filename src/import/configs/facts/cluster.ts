@@ -1,7 +1,7 @@
 import type { KubeadmFields } from '../../../design/model/control-plane/kubeadm-fields.ts';
 import type { Cluster, EtcdCluster } from '../../../design/model/topology.ts';
 import type { ExtraVolume } from '../../../design/site/extra-volumes.ts';
-import type { Answered, FileLine, HostReference, Settings } from './common.ts';
+import type { Answered, FileLine, HostReference, ElementSettings } from './common.ts';
 import type { HostFact } from './hosts.ts';
 
 /** Members of one etcd cluster. */
@@ -26,7 +26,7 @@ export interface EtcdFact {
   readonly placement?: 'stacked' | 'external';
   /** `undefined`: the file sets a timer, but does not show its value. */
   readonly settings:
-    | Settings<EtcdCluster>
+    | ElementSettings<EtcdCluster>
     | Answered<EtcdCluster, 'heartbeatInterval' | 'electionTimeout'>;
 }
 
@@ -50,7 +50,7 @@ export interface StatedKeys {
 export interface ClusterFact {
   readonly kind: 'cluster';
   readonly at: FileLine;
-  readonly settings: Settings<Cluster>;
+  readonly settings: ElementSettings<Cluster>;
   readonly keys?: StatedKeys;
   /**
    * The host, if the file configures only that host, as a static pod or a unit does. Empty if its

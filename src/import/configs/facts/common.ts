@@ -17,7 +17,7 @@ export interface HostReference {
  * Settings of an element that a file can contain. Ids, names and members are added by `assemble/`.
  * Unknown keys of newer documents are excluded.
  */
-export type Settings<T> = {
+export type ElementSettings<T> = {
   readonly [
     Key in keyof T as string extends Key
       ? never
@@ -28,10 +28,10 @@ export type Settings<T> = {
 };
 
 /**
- * Like `Settings`, but `Key` is required, because the verdict uses it. A reader sets the file's
+ * Like `ElementSettings`, but `Key` is required, because the verdict uses it. A reader sets the file's
  * value, the default of the configured program, or `undefined` for “unknown”. `assemble/` records
  * unknown values in the design, so that Quorate's own defaults never count as facts.
  */
-export type Answered<T, Key extends keyof T> = Omit<Settings<T>, Key> & {
+export type Answered<T, Key extends keyof T> = Omit<ElementSettings<T>, Key> & {
   readonly [Each in Key]: T[Each] | undefined;
 };

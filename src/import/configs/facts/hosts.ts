@@ -1,5 +1,5 @@
 import type { Host, LoadBalancer } from '../../../design/model/topology.ts';
-import type { FileLine, HostReference, Settings } from './common.ts';
+import type { FileLine, HostReference, ElementSettings } from './common.ts';
 
 /** A host, with its location and roles as far as the file contains them. */
 export interface HostFact {
@@ -45,7 +45,7 @@ export interface HostFact {
   readonly subnets?: readonly string[];
   /** The installer that the roles of a list name. It counts only if no other file names one. */
   readonly installer?: 'rke2' | 'k3s';
-  readonly settings?: Settings<Host>;
+  readonly settings?: ElementSettings<Host>;
   /** Kubernetes version of the host. */
   readonly version?: string;
   /** The port on which its load balancer listens. */

@@ -42,8 +42,8 @@ export function mayHideRole(
   // In `Server+Agent`, the server can be a master of k3s.
   const hasServer = roles.length > 1 && parts.some((part) => /^server$/i.test(part.trim()));
   return (
-    (!isMaster && (hasServer || nodeParts.some((part) => mentions(part, 'control-plane')))) ||
-    (lacksEtcd && parts.some((part) => mentions(part, 'etcd') && !deniesProgram(part))) ||
+    (!isMaster && (hasServer || nodeParts.some((part) => mentionsRole(part, 'control-plane')))) ||
+    (lacksEtcd && parts.some((part) => mentionsRole(part, 'etcd') && !deniesProgram(part))) ||
     ((!isMaster || lacksEtcd) &&
       kept.length > 0 &&
       !readRoles(cell).ok &&
@@ -59,7 +59,7 @@ function isAboutBalancer(part: string): boolean {
   return /vip$|-lb$|^load-balancer$/.test(role ?? '');
 }
 
-function mentions(part: string, role: 'control-plane' | 'etcd'): boolean {
+function mentionsRole(part: string, role: 'control-plane' | 'etcd'): boolean {
   return (
     roleWordPattern(role, 'short').test(part.toLowerCase()) ||
     (!rolesInCell(part) && roleOfName(part) === role) ||
