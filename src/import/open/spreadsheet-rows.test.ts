@@ -52,6 +52,14 @@ it('names a line with subnets that it does not use', () => {
   expect(tableOf([...lines, list].join('\n')).notes).toEqual(lines);
 });
 
+it('asks nothing about a line that only gives the subnet of a zone', async () => {
+  const rows = [1, 2, 3].map((n) => `cp-${n},10.40.${n}.20,master+etcd,fra-${n}`);
+  const list = `name,ip,role,zone\n${rows.join('\n')}`;
+  const openFactsOf = async (text: string) =>
+    (await importedAndPasted(text)).map(({ topology }) => topology.checks.unknown);
+  expect(await openFactsOf(`fra-1: 10.40.1.0/24\n\n${list}`)).toEqual(await openFactsOf(list));
+});
+
 it('is not green if one hypervisor is listed in two racks', async () => {
   const listWith = (secondHypervisor: number): string =>
     copied([
