@@ -109,7 +109,7 @@ const keepalivedWords = new RegExp(
     String.raw`preempt_delay [\d.]+|version [23]|strict_mode on|accept|interface [\w.-]+`,
     String.raw`(?:virtual_router_id|priority) \d+|advert_int [\d.]+|unicast_src_ip [0-9a-f.:]+`,
     String.raw`(?:unicast_peer|virtual_ipaddress|track_script) \{|[0-9a-f.:]+`,
-    String.raw`[0-9a-f.:]+/\d+ dev [\w.-]+|chk_lb(?:-\d)?|\}`,
+    String.raw`[0-9a-f.:]+/\d+ dev [\w.-]+(?: preferred_lft 0)?|chk_lb(?:-\d)?|\}`,
   ].join('|')})$`,
 );
 
@@ -228,7 +228,7 @@ describe('a bundle of any topology', () => {
           const documents = parseAllDocuments(content, { version: '1.1' });
           expect(documents.flatMap(({ errors, warnings }) => [...errors, ...warnings])).toEqual([]);
           const init: unknown = documents[0]?.toJS();
-          if (path.startsWith('tools/')) continue;
+          if (/^(?:tools|pod-network)\//.test(path)) continue;
           const other = path.endsWith('/audit-policy.yaml') ? 'audit.k8s.io/v1' : 'v1';
           expect(init).toMatchObject({
             apiVersion: /\/(?:init|join|join-worker)\.yaml$/.test(path)
