@@ -92,3 +92,16 @@ describe('a row for the load balancer of a cloud', () => {
     expect(after.cluster.environment).toBe('azure');
   });
 });
+
+it.each([
+  ['westeurope-4', true],
+  ['westeurope-1, westeurope-4', true],
+  ['zone-redundant', false],
+  ['', false],
+])('a cloud load balancer in “%s” leaves its zones open: %s', async (zone, isOpen) => {
+  const text = listWith(`front,10.0.0.100,"${zone}",Azure load balancer`);
+  for (const { topology } of await importedAndPasted(text))
+    expect(topology.checks.unknown?.some(({ fact }) => fact === 'balancer-zones') ?? false).toBe(
+      isOpen,
+    );
+});

@@ -75,3 +75,10 @@ it('is not green if one hypervisor is listed in two racks', async () => {
   expect(await coloursOf(listWith(2))).toEqual(['green', 'green']);
   expect(await coloursOf(listWith(1))).toEqual(['amber', 'amber']);
 });
+
+it('takes the roles from the column “Role”, and not from “Type”', () => {
+  const { fields } = tableOf(
+    'Name,Type,IP,Role\ncp-1,m6i.large,10.0.0.11,master\ncp-2,,10.0.0.12,master',
+  );
+  expect(fields.indexOf('role')).toBe(3);
+});

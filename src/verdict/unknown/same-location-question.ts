@@ -55,9 +55,14 @@ function mayBeSameLocation(
   // The user has answered that they differ. `differsFrom` stores names, so renaming either reopens
   // the question.
   if (one.differsFrom?.includes(other.name) && other.differsFrom?.includes(one.name)) return false;
+  // A stale cell in a list puts one hypervisor into two racks. Only sites number theirs alike.
+  if (one.kind === 'hypervisor' && siteAround(index, one) === siteAround(index, other)) return true;
   // Their parents must be compatible, because each zone can have its own `rack-1`.
   return isInParentOf(index, one, other) || isInParentOf(index, other, one);
 }
+
+const siteAround = (index: TopologyIndex, { id }: FailureDomain): FailureDomain | undefined =>
+  domainChain(index, id).find(({ kind }) => kind === 'zone' || kind === 'region');
 
 /** Whether `one` is inside the other location's parent. True if that has no parent. */
 function isInParentOf(

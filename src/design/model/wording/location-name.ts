@@ -15,9 +15,10 @@ export function isSameLocation(one: string, other: string): boolean {
 }
 
 /**
- * Returns keys for fuzzy matching of location names. `own` ignores accents and leading zeros.
- * `near` also ignores a DNS suffix or one typo inside a long word. Digits and the ends of words
- * always count, as in `dc1` and `dc2`, or `siteA` and `siteB`.
+ * Returns keys for fuzzy matching of location names. `own` ignores accents, leading zeros, and the
+ * position in a rack, as in `R1 U12`. `near` also ignores a DNS suffix or one typo inside a long word.
+ * It has each name in a cell such as `fra-1, fra-2`. Other digits and
+ * the ends of words count, as in `dc1` and `dc2`, or `siteA` and `siteB`.
  */
 export function fuzzyLocationKeys(name: string): {
   own: readonly string[];
@@ -25,13 +26,23 @@ export function fuzzyLocationKeys(name: string): {
 } {
   const lower = name.normalize('NFKC').toLowerCase().replaceAll('ß', 'ss').normalize('NFD');
   const plain = [lower, lower.replaceAll('\u0308', 'e')].map((each) =>
-    each.replace(/[\u0300-\u036f]/g, '').replace(/(?<!\d)0{1,9}(?=\d)/g, ''),
+    each
+      .replace(/[\u0300-\u036f]/g, '')
+      .replace(/(?<!\d)0{1,9}(?=\d)/g, '')
+      .replace(/(?<=\w)[ /-]{1,3}u ?\d{1,2}$/, ''),
   );
   const near = plain.flatMap((each) => [
     each.split(/\.[a-z]{2}/)[0] ?? each,
+    ...listedNames(each),
     ...typoVariants(each),
   ]);
   return { own: plain.map(locationKey), near: [...plain, ...near].map(locationKey) };
+}
+
+/** The names in a text that lists several, each with a digit or a hyphen after its first letter. */
+function listedNames(text: string): string[] {
+  const names = text.split(/[^a-z\d.-]+/).filter((word) => /^[a-z]+[\d-]/.test(word));
+  return names.length > 1 ? names : [];
 }
 
 /** The text with one inner letter of a long word left out, or swapped with the next one. */

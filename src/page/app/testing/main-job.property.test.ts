@@ -16,6 +16,7 @@ import { cellsOfDiagnostic, type HostsCell } from '../../store/hosts-cell.ts';
 import { LineUser, arbitraryDrop } from './line-user.ts';
 import { fillAddressesCommand } from './page-edits.ts';
 import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
+import { waiveCommand } from '../../../verdict/diagnostics/waive.ts';
 
 /** Ordinary networks, those that overlap the pod or the service network, and tiny ones. */
 const networks = [
@@ -138,6 +139,12 @@ function fixAllProblems(user: LineUser): void {
     const fix =
       user.errors.find((each) => each.fix !== undefined)?.fix ??
       front.find((each) => each.isRecommended);
+    if (buttons.are === 'accept' && red.length === 0) {
+      const { rule, texts } = buttons.doubt;
+      const waiver = { rule, severity: 'off', reason: 'The condition holds.' } as const;
+      user.edit(waiveCommand(user.index.topology, waiver, texts.title, [buttons.doubt]), 'accept');
+      continue;
+    }
     if (!isGreen && buttons.are !== 'cell' && red.length === 0) user.fail('The line has no way on');
     if (red.length > 0) {
       corrections += 1;

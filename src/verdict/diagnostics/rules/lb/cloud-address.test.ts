@@ -12,7 +12,12 @@ const behindCloudBalancer = (provider: 'aws' | 'gcp', endpoint: string) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'a DNS name on AWS', topology: behindCloudBalancer('aws', 'api.corp.example') },
+    {
+      name: 'a DNS name for a running cluster on AWS',
+      topology: behindCloudBalancer('aws', 'api.corp.example').with(
+        ({ checks }) => (checks.running = true),
+      ),
+    },
     { name: 'an address on Google Cloud', topology: behindCloudBalancer('gcp', '') },
   ],
   invalid: [
@@ -21,6 +26,12 @@ ruleTester(rule, {
       topology: behindCloudBalancer('aws', ''),
       diagnostics: [{ messageId: 'ip' }],
       fix: 'none',
+    },
+    {
+      name: 'a DNS name on AWS, which the nodes would resolve to the address',
+      topology: behindCloudBalancer('aws', 'api.corp.example'),
+      diagnostics: [{ messageId: 'pinned' }],
+      fix: 'suggestion',
     },
   ],
 });
