@@ -40,7 +40,7 @@ test('the verdict leads from a list of hosts to a sound design, and to a slide',
   await simulation.fail(canvas.shape('zone', 'FRA-1'));
   const sentence = 'FRA-1 is lost: the API keeps working';
   await expect(simulation.answer).toContainText('FRA-1 is lost. Requests hang for up to 10 s.');
-  await expect(simulation.times).toContainText('VIP');
+  await expect(simulation.times).toContainText('All requests work');
   await expect(simulation.times).not.toContainText('Assumes');
   await simulation.answer.getByRole('button', namedBy('simulation:present')).click();
   await expect(page.getByRole('dialog').getByRole('img', { name: sentence })).toBeVisible();
