@@ -56,7 +56,10 @@ export const distributionExporter: Exporter = {
       const limits = distributionLimitNotes(installer, nodes).map((each) => ({ ...each, path }));
       return { files: files(nodes), notes: [], limits };
     }
-    const paths = new Set([...context.site.controlPlanes, ...context.site.workers].map(fileOf));
+    const { index, site } = context;
+    const { cluster: etcd } = clusterEtcd(context);
+    const members = etcd && !installerCannotRunEtcd(index, etcd) ? memberHostsOf(context) : [];
+    const paths = new Set([...site.controlPlanes, ...members, ...site.workers].map(fileOf));
     return { files: [], notes: Array.from(paths, (path) => ({ ...nodes, path, absent: true })) };
   },
 };
@@ -72,6 +75,14 @@ export function hasDistributionFiles(
 
 const isAddressed = (at: SiteHost): at is AddressedHost => at.address !== undefined;
 
+/** The hosts with a member of the etcd cluster that the masters use. */
+function memberHostsOf(context: ExportContext): SiteHost[] {
+  const { cluster } = clusterEtcd(context);
+  return context.site.hosts.filter(
+    (at) => at.etcd !== undefined && context.index.clusterOfMember.get(at.etcd.id) === cluster,
+  );
+}
+
 /** Returns the nodes, or the reason why there are no files for them. */
 export function clusterNodesOf(context: ExportContext): ClusterNodes | Message {
   const { index, site } = context;
@@ -79,9 +90,7 @@ export function clusterNodesOf(context: ExportContext): ClusterNodes | Message {
   const { name: installer } = installerOf(cluster);
   if (nonEtcdDatastoreMessage(index)) return message(texts.datastore, { installer });
   const { cluster: etcd } = clusterEtcd(context);
-  const members = site.hosts.filter(
-    (at) => at.etcd !== undefined && index.clusterOfMember.get(at.etcd.id) === etcd,
-  );
+  const members = memberHostsOf(context);
   const lacking = [...site.controlPlanes, ...members, ...site.workers].find(
     ({ address }) => address === undefined,
   );
