@@ -7,6 +7,7 @@ import { svgMarkup, type SvgElement } from '../../format/svg-element.ts';
 import { parseSvg } from '../../format/svg-tree.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
+import { plainText } from '../../format/text.ts';
 import { slidePicture } from './slide-picture.ts';
 import { offeredSlides } from './slides.ts';
 import { simulateSlide } from './simulate-slide.ts';
@@ -88,7 +89,7 @@ describe('any design', () => {
             (each) => each !== undefined,
           )) {
             expect(wordsOf(picture).join(' ')).toContain(
-              renderMessage(text, 'en').split(' ').at(-1),
+              plainText(renderMessage(text, 'en')).split(' ').at(-1),
             );
           }
         }
