@@ -59,9 +59,9 @@ it.each([
     .cloudLoadBalancer('aws')
     .with(({ endpoints }) => Object.assign(endpoints[0]!, { address }))
     .build();
-  const readme = fileOf(design, 'cloud/aws/README.md');
-  expect([readme.includes('CNAME'), readme.includes('already exists')]).toEqual([
-    isAsked,
-    !isAsked,
-  ]);
+  for (const page of ['cloud/aws/README.md', 'RUNBOOK.md']) {
+    const text = fileOf(design, page);
+    expect(text.includes('to the output `endpoint`')).toBe(isAsked);
+    expect(/load balancer that already exists[^]*terraform .*apply/.test(text)).toBe(!isAsked);
+  }
 });
