@@ -24,6 +24,16 @@ const withWitness = [
 const box = (title: string, inside: string, id = 'E') => `subgraph ${id}[${title}]\n${inside}\nend`;
 const threeMembers = 'e1[etcd-1] & e2[etcd-2] & e3[etcd-3]';
 
+it.each([
+  ['w1 & w2 --> a', ['dialed']],
+  ['w1 & w2 --> a & b & c', []],
+  ['w1 & w2 --> v', []],
+  ['a --> w1 & w2', []],
+])('marks workers that point to only one of the masters: %s', async (lines, marks) => {
+  const workers = 'w1[worker-1] & w2[worker-2]';
+  expect(await outcomeOf(`${vip} --> ${threeStacked}`, workers, lines)).toMatchObject({ marks });
+});
+
 describe('the members of a diagram', () => {
   it('form one cluster with a witness', async () => {
     const candidate = await open([...withWitness, 'a <--> b <--> c <--> a']);
