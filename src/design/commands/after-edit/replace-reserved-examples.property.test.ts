@@ -86,7 +86,7 @@ const start = fc.oneof(
 
 const addressesOf = ({ hosts }: Topology) => hosts.flatMap(({ addresses }) => addresses);
 
-/** Counts by itself, without `isReservedAddress`. All subnets here have a prefix of at least 24. */
+/** Does not call `isReservedAddress`, which is under test. All subnets here have a prefix of at least 24. */
 function isReserved({ cluster, network }: Topology, address: string): boolean {
   const [first, last] = providerIn(cluster.environment).reserved;
   return network.hostSubnets.some(({ cidr }) => {
