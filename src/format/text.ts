@@ -154,3 +154,7 @@ export function commentBlock(texts: readonly string[], prefix: string): string[]
 export function joinFileLines(lines: readonly string[]): string {
   return `${lines.join('\n')}\n`;
 }
+
+/** Matches a character with the Unicode property East Asian Width W or F: twice as wide as a letter. */
+export const wideCharacter =
+  /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{20000}-\u{3fffd}]/u;

@@ -1,3 +1,5 @@
+import { wideCharacter } from '../../format/text.ts';
+
 /**
  * Widths of Helvetica (Adobe font metrics) from the space to the tilde, in thousandths of the
  * size. Arial and Liberation Sans have the same, so the layout fits wherever it is shown.
@@ -18,16 +20,13 @@ export interface TextStyle {
 }
 
 const emoji = /\p{Extended_Pictographic}|\p{Regional_Indicator}/u;
-/** Scripts whose characters are as wide as they are high. */
-const square =
-  /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{20000}-\u{3fffd}]/u;
 const invisible = /[\p{M}\p{Cf}]/u;
 
 function characterWidth(character: string, heavy: boolean): number {
   const code = character.codePointAt(0) ?? 0;
   if (code >= 32 && code < 127) return (heavy ? bold : regular)[code - 32] ?? 0;
   if (invisible.test(character)) return 0;
-  if (square.test(character)) return 1_000;
+  if (wideCharacter.test(character)) return 1_000;
   if (emoji.test(character)) return 1_250;
   if (character === '·') return 278;
   if (character === '…' || character === '—') return 1_000;

@@ -19,6 +19,7 @@ describe('a role cell with further words', () => {
     'Server+Agent',
     'VIP, etcd',
     'Worker (also master)',
+    'HAProxy (also master)',
     'HAProxy (etcd witness)',
     '控制+计算节点',
     '工作节点（兼 etcd）',
@@ -35,6 +36,8 @@ describe('a role cell with further words', () => {
     'worker (AWS load balancer controller)',
     'MySQL master',
     'HAProxy (master)',
+    'HAProxy (keepalived master)',
+    'HAProxy (port 6443)',
     'master (external etcd)',
   ])('raises no doubt: %s', async (cell) => {
     const text = listOf('m1,master', 'e1,etcd', `tower,${cell}`);
@@ -87,7 +90,7 @@ describe('a role cell with further words', () => {
               others.toSpliced(at, 0, word).join(mark),
         ),
       other.map((each) => (word: string) => `${word} (${each})`),
-      fc.constantFrom('worker', 'master', 'etcd').chain((first) =>
+      fc.constantFrom('worker', 'master', 'etcd', 'haproxy').chain((first) =>
         fc.constantFrom(
           (word: string) => `${first} (also ${word})`,
           (word: string) => `${first} with ${word}`,

@@ -46,6 +46,82 @@ it('keeps the columns of rows from a spreadsheet, whatever spaces their cells ha
   );
 });
 
+/** The ways to write a row. The first five show where each cell ends. */
+const rowForms: readonly ((cells: readonly string[]) => string)[] = [
+  (cells) => cells.join('\t'),
+  (cells) => cells.join('; '),
+  (cells) => cells.join(' | '),
+  (cells) => cells.join('  '),
+  (cells) => cells.map((cell) => cell.padEnd(24)).join(''),
+  (cells) => cells.join(','),
+  (cells) => cells.join(', '),
+  (cells) => cells.join(' '),
+  (cells) => `- ${cells.join(' ')}`,
+];
+
+it('keeps the hosts of a location together in any form of list, or says so', async () => {
+  const role = fc.constantFrom(
+    'master',
+    'master + etcd',
+    'master,etcd',
+    'control plane',
+    'master node',
+    'etcd witness',
+    'haproxy + keepalived',
+  );
+  await fc.assert(
+    fc.asyncProperty(
+      fc.array(role, { minLength: 3, maxLength: 3 }),
+      fc.constantFrom('R%', 'Rack %', 'New Hall%'),
+      fc.nat(rowForms.length - 1),
+      fc.boolean(),
+      async (roles, place, form, hasHeader) => {
+        const rows = ['master', 'master', 'worker', 'worker', ...roles].map((each, at) => [
+          `srv${at}`,
+          `192.168.20.${21 + at}`,
+          each,
+          place.replace('%', String((at % 3) + 1)),
+        ]);
+        const head = hasHeader ? [['name', 'ip', 'role', 'zone']] : [];
+        const text = [...head, ...rows].map((cells) => rowForms[form]!(cells)).join('\n');
+        for (const { topology, leftOut } of await importedAndPasted(text)) {
+          const domains = rows.map(
+            ([name]) => topology.hosts.find((host) => host.name === name)?.failureDomain,
+          );
+          const isTogether = domains.every((each, at) => each && each === domains[at % 3]);
+          const isNamed = leftOut.some((each) => each.startsWith('shifted-cell'));
+          expect({ text, isRight: isTogether !== isNamed }).toEqual({ text, isRight: true });
+          expect(form < 5 && (isNamed || new Set(domains).size !== 3)).toBe(false);
+        }
+      },
+    ),
+    { numRuns: 150 },
+  );
+});
+
+it('suspects no shifted cell if tabs separate a remark that names a zone', async () => {
+  const text = 'name\trole\tzone\tfallback\ncp-1\tmaster\tfra\tmuc\ncp-2\tmaster\tmuc';
+  for (const { leftOut } of await importedAndPasted(text)) expect(leftOut).toEqual([]);
+});
+
+it('keeps an empty cell in a Chinese table that is aligned by eye', () => {
+  const { rows } = tableOf(`主机名  角色      机房   配置
+cp-1    主节点    A机房  8C16G
+cp-2    主节点           8C16G
+node-1  工作节点  B机房  8C16G`);
+  expect(rows.map((cells) => cells[2])).toEqual(['A机房', '', 'B机房']);
+});
+
+it('does not use a row that is struck through in Markdown', async () => {
+  const listWith = (last: string): string =>
+    `| name | ip | role | remark |\n|---|---|---|---|\n| cp-1 | 10.0.0.11 | master | ~~old~~ |\n${last}`;
+  for (const last of ['| ~~cp-2~~ | 10.0.0.12 | master | |', '| cp-2 | 10.0.0.12 | ~~master~~ | |'])
+    for (const { masters, leftOut } of await importedAndPasted(listWith(last))) {
+      expect(masters).toEqual(['cp-1 10.0.0.11']);
+      expect(leftOut).toContain('row cp-2');
+    }
+});
+
 it('names a line with subnets that it does not use', () => {
   const lines = ['VPC 10.40.0.0/16', 'Subnets: 10.40.0.0/20 (a), 10.40.16.0/20 (b)'];
   const list = 'name,ip,role,zone\ncp-1,10.40.0.20,master,a\ncp-2,10.40.16.20,master,b';

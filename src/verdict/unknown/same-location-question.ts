@@ -4,6 +4,8 @@ import {
   allHostsInDomain,
   type TopologyIndex,
 } from '../../design/graph/topology-index.ts';
+import { nameInText } from '../../design/graph/name-of.ts';
+import { message } from '../../design/model/message.ts';
 import { devicesOf } from '../../design/model/load-balancing/devices.ts';
 import { groupBy } from '../../design/model/utils/group-by.ts';
 import { failureDomainKindNames } from '../../design/model/wording/kind-names.ts';
@@ -137,7 +139,12 @@ export function sameLocationQuestion(
   const pair = similarLocationPairs(index).find(({ other }) => other.id === element);
   if (pair === undefined) return undefined;
   const { one, other } = pair;
-  const [stays, goes] = isInParentOf(index, one, other) ? [one, other] : [other, one];
+  const merges = [
+    [one, other],
+    [other, one],
+  ] as const;
+  // The inner one stays. If they are in different racks, only the user knows which rack is right.
+  const merge = merges.find(([stays, goes]) => isInParentOf(index, stays, goes));
   const differsFromPatch = ({ differsFrom = [] }: FailureDomain, { name }: FailureDomain) => ({
     differsFrom: [...new Set([...differsFrom, name])],
   });
@@ -170,6 +177,18 @@ export function sameLocationQuestion(
       },
       'different',
     ],
-    no: [{ en: 'They are the same' }, (draft) => mergeLocations(draft, stays.id, goes.id), 'same'],
+    ...(merge && {
+      no: [
+        { en: 'They are the same' },
+        (draft) => mergeLocations(draft, merge[0].id, merge[1].id),
+        'same',
+      ],
+    }),
+    further: () =>
+      (merge ? [] : merges).map(([{ id, parent = '' }, goes]) => [
+        message({ en: 'They are the same, in {name}' }, { name: nameInText(index, parent) }),
+        (draft) => mergeLocations(draft, id, goes.id),
+        `same-in-${parent}`,
+      ]),
   };
 }

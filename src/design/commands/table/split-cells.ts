@@ -1,9 +1,14 @@
+import { wideCharacter } from '../../../format/text.ts';
+
 /**
  * What can separate the cells of a row. `blanks` is for columns that are aligned with spaces, as
  * programs print them, and `blank` for lines such as `master-1 10.0.0.11`.
  */
 export const separators = ['\t', ';', ',', '|', 'blanks', 'blank'] as const;
 export type Separator = (typeof separators)[number];
+
+/** Whether people also write `separator` inside a cell, as in `etcd witness` or `master,etcd`. */
+export const isAmbiguous = (separator: Separator): boolean => !/[\t;|]/.test(separator);
 
 /** Splits a text into rows of cells. Empty rows and table borders are left out. */
 export function splitCells(text: string, separator: Separator): string[][] {
@@ -16,6 +21,10 @@ function isBorderRow(row: readonly string[]): boolean {
   return row.every((cell) => /^(?:[-+=:|]{2,}|`{3,}\w*)?$/.test(cell));
 }
 
+/** Writes `control plane` and `master + etcd` without spaces, so that each stays in one cell. */
+export const withUnspacedRoles = (line: string): string =>
+  line.replace(/\b(control|load) (plane|balancer)/gi, '$1-$2').replace(/(?<=\S) \+ (?=\S)/g, '+');
+
 function splitAtBlanks(text: string, separator: Separator): string[][] {
   const gap = separator === 'blanks' ? / {2,}|\t/ : /[ \t]+/;
   const lines = widenColumnGaps(text.replaceAll('\u00A0', ' ').split(/\r?\n/));
@@ -24,11 +33,14 @@ function splitAtBlanks(text: string, separator: Separator): string[][] {
   const rows = lines.map((line) =>
     isAligned && /^#[^.:]+$/.test(line)
       ? [cleanCell(line)]
-      : cleanCell(line.replace(/(?:^|\s)#.*$/, ''))
+      : cleanCell((isAligned ? line : withUnspacedRoles(line)).replace(/(?:^|\s)#.*$/, ''))
           .split(gap)
           .map(cleanCell),
   );
-  return isAligned ? restoreEmptyCells(rows, lines) : rows;
+  if (!isAligned) return rows;
+  // Programs align by the number of characters. People align by eye, so a Chinese one counts twice.
+  const asSeen = lines.map((line) => line.replace(new RegExp(wideCharacter, 'gu'), 'xx'));
+  return restoreEmptyCells(restoreEmptyCells(rows, lines), asSeen);
 }
 
 /**

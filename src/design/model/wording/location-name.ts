@@ -17,8 +17,8 @@ export function isSameLocation(one: string, other: string): boolean {
 /**
  * Returns keys for fuzzy matching of location names. `own` ignores accents, leading zeros, and the
  * position in a rack, as in `R1 U12`. `near` also ignores a DNS suffix or one typo inside a long word.
- * It has each name in a cell such as `fra-1, fra-2`. Other digits and
- * the ends of words count, as in `dc1` and `dc2`, or `siteA` and `siteB`.
+ * `near` has each name in a cell such as `fra-1, fra-2`, and `R1` and `1` for `Rack 1`. Other digits
+ * and the ends of words count, as in `dc1` and `dc2`, or `siteA` and `siteB`.
  */
 export function fuzzyLocationKeys(name: string): {
   own: readonly string[];
@@ -33,6 +33,8 @@ export function fuzzyLocationKeys(name: string): {
   );
   const near = plain.flatMap((each) => [
     each.split(/\.[a-z]{2}/)[0] ?? each,
+    each.replace(/(?<=^[a-z])[a-z]+ ?(?=\d+$)/, ''),
+    each.replace(/^[a-z]+ (?=\S+$)/, ''),
     ...listedNames(each),
     ...typoVariants(each),
   ]);

@@ -39,10 +39,12 @@ export function mayHideRole(
   // A part that begins with another program, such as `MySQL master`, is about that program.
   const parts = partsOfRoleCell(cell).filter((part) => !isNonClusterRole(wordsOf(part)[0] ?? ''));
   const nodeParts = parts.filter((part) => !isAboutBalancer(part));
+  const namesMaster =
+    nodeParts.some((part) => mentionsRole(part, 'control-plane')) || parts.some(hasMasterInPhrase);
   // In `Server+Agent`, the server can be a master of k3s.
   const hasServer = roles.length > 1 && parts.some((part) => /^server$/i.test(part.trim()));
   return (
-    (!isMaster && (hasServer || nodeParts.some((part) => mentionsRole(part, 'control-plane')))) ||
+    (!isMaster && (hasServer || namesMaster)) ||
     (lacksEtcd && parts.some((part) => mentionsRole(part, 'etcd') && !deniesProgram(part))) ||
     ((!isMaster || lacksEtcd) &&
       kept.length > 0 &&
@@ -57,6 +59,13 @@ const wordsOf = (part: string): string[] => part.match(/[\p{L}\p{N}]+/gu) ?? [];
 function isAboutBalancer(part: string): boolean {
   const [role = roleOfName(wordsOf(part)[0] ?? '')] = knownRolesIn(part);
   return /vip$|-lb$|^load-balancer$/.test(role ?? '');
+}
+
+/** Whether `part` has “master” beside a word that is no role, as `HAProxy (also master)` has. */
+function hasMasterInPhrase(part: string): boolean {
+  const unread = readRoles(part).ok ? (/\(([^()]*)/.exec(part)?.[1] ?? '') : part;
+  const hasUnknownWord = !readRoles(unread).ok && wordsOf(unread).some((word) => !roleOfName(word));
+  return hasUnknownWord && roleWordPattern('control-plane').test(unread.toLowerCase());
 }
 
 function mentionsRole(part: string, role: 'control-plane' | 'etcd'): boolean {
