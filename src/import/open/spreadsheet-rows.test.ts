@@ -99,6 +99,26 @@ it('keeps the hosts of a location together in any form of list, or says so', asy
   );
 });
 
+it('reads an aligned table in which the longest cell of a column has only one space after it', () => {
+  const rows = [
+    ['name', 'ip', 'role', 'zone'],
+    ['m1', '10.0.0.1', 'master', 'dc1'],
+    ['m2', '10.0.0.2', 'master', 'dc2'],
+    ['master3', '10.0.0.3', 'master', 'dc1'],
+    ['w1', '10.0.0.4', 'worker', 'dc3'],
+    ['api', '10.0.0.9', 'vip', ''],
+  ];
+  const gap = fc.integer({ min: 1, max: 3 });
+  fc.assert(
+    fc.property(fc.tuple(gap, gap, gap), (gaps) => {
+      const lines = rows.map((cells) =>
+        cells.map((cell, at) => cell.padEnd(rows[3]![at]!.length + (gaps[at] ?? 0))).join(''),
+      );
+      expect(tableOf(lines.join('\n')).rows).toEqual(rows.slice(1));
+    }),
+  );
+});
+
 it('suspects no shifted cell if tabs separate a remark that names a zone', async () => {
   const text = 'name\trole\tzone\tfallback\ncp-1\tmaster\tfra\tmuc\ncp-2\tmaster\tmuc';
   for (const { leftOut } of await importedAndPasted(text)) expect(leftOut).toEqual([]);
