@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { readTable } from '../../design/commands/table/read-table.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { importedAndPasted } from '../../testing/imports/both-builders.ts';
+import { importOutcome, openText } from '../../testing/imports/opened-text.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 
 const heads = ['hostname', 'ip', 'function', 'rack', 'esxi host', 'cpu', 'ram'];
@@ -117,6 +118,28 @@ it('reads an aligned table in which the longest cell of a column has only one sp
       expect(tableOf(lines.join('\n')).rows).toEqual(rows.slice(1));
     }),
   );
+});
+
+it('takes no column of roles for zones, even if it cannot read the roles exactly', () => {
+  const { fields } = tableOf(
+    'cp-1;10.0.0.11;master etcd;Paris\ncp-2;10.0.0.12;master etcd;Nice\narb;10.0.0.13;etcd witness;Nice',
+  );
+  expect(fields).toEqual(['name', 'address', 'role', 'zone']);
+});
+
+it('keeps an empty cell in an aligned table without a header', () => {
+  const { rows } = tableOf(`cp-1  fra  master + etcd  10.0.0.11
+lb-1  muc  load balancer  10.0.0.12
+api        VIP            10.0.0.10`);
+  expect(rows.at(-1)).toEqual(['api', '', 'VIP', '10.0.0.10']);
+});
+
+it.each([
+  'master1,Master node,B机房\nmaster2,Master node,C机房\nmaster3,Master node,C机房',
+  'master1|master|A机房\nmaster2|master|B机房\nmaster3|master|B机房\nworker1|node|A机房',
+  'ip\tname\trole\n10.0.0.11\tsrv1\tmaster\n10.0.0.12\tsrv2\tmaster\n10.0.0.13\tsrv3\tmaster',
+])('takes no host for a header, and no table for /etc/hosts: %j', async (text) => {
+  expect(importOutcome(await openText(text, 'hosts.txt'))).toMatchObject({ masters: 3, marks: [] });
 });
 
 it('suspects no shifted cell if tabs separate a remark that names a zone', async () => {

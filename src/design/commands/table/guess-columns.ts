@@ -1,12 +1,13 @@
-import { componentKindNames } from '../../model/wording/kind-names.ts';
 import {
   cellFits,
   endsWithDigit,
+  hasRoleWord,
+  isComponentRole,
   mostCellsFitField,
   type ColumnFields,
   type Rows,
 } from './column-fields.ts';
-import { fieldOfHeader, placeFields, readRoles, type TableField } from './words.ts';
+import { fieldOfHeader, placeFields, type TableField } from './words.ts';
 
 /** Matches a typical Linux interface name, such as `eth0` or `ens192`, or an empty cell. */
 export const usualInterface = /^(?:(?:eth|en[ops]|em|bond|vlan)\d[a-z\d.]*)?$/;
@@ -32,9 +33,7 @@ function isAliasColumn(rows: Rows, column: number, fields: ColumnFields): boolea
 
 /** Whether `cell` names a host (`a.example.com`, `master1`, `m1`) and not a location (`dc1`). */
 function isHostAlias(cell: string): boolean {
-  const read = readRoles(cell.replace(/(?<!\d)\d+$/, ''));
-  const hasRole = read.ok && read.roles.some((role) => role in componentKindNames);
-  return hasRole || /\.[a-z]|^[mnw]-?\d+$/i.test(cell);
+  return isComponentRole(cell.replace(/(?<!\d)\d+$/, '')) || /\.[a-z]|^[mnw]-?\d+$/i.test(cell);
 }
 
 /** Whether a column has a single entry below the first row, phrases, or sizes such as `8 GB`. */
@@ -85,8 +84,15 @@ export function guessColumnFields(rows: Rows): ColumnFields {
     return taken === null && cells.size === rows.length && [...cells].every(cellFits.name);
   });
   if (named >= 0) fields[named] = 'name';
-  for (const field of ['name', 'zone', 'rack'] as const) {
-    if (!fields.includes(field)) assignFirstFit(field);
-  }
+  else assignFirstFit('name');
+  // Cells such as `etcd witness` are no exact roles, but must not become locations.
+  const phrases = fields.findIndex(
+    (taken, column) =>
+      taken === null &&
+      !hasRemarksOrSizes(rows, column) &&
+      rows.filter((row) => hasRoleWord(row[column])).length * 2 > rows.length,
+  );
+  if (phrases >= 0 && !fields.includes('role')) fields[phrases] = 'role';
+  for (const field of ['zone', 'rack'] as const) if (!fields.includes(field)) assignFirstFit(field);
   return fields.map((field, at) => (labels.has(at) ? null : field));
 }

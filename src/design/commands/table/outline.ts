@@ -10,6 +10,7 @@ import {
   withFreeTextAsComments,
   type OutlineLine,
 } from './outline-lines.ts';
+import { withUnspacedRoles } from './split-cells.ts';
 import { fieldOfHeader, knownRolesIn } from './words.ts';
 
 /** A line about one host in an outline or a hosts file, with the headings above it. */
@@ -28,7 +29,8 @@ export function parseHostOutline(lines: readonly string[]): readonly OutlineItem
   const items = hostsFileItems(lines) ?? hostsUnderHeadings(outlineLines(lines));
   const isPlain =
     items?.every(({ comment }) => !comment) &&
-    items.map(({ text }) => text).join() === lines.flatMap((line) => line.trim() || []).join();
+    withUnspacedRoles(items.map(({ text }) => text).join()) ===
+      withUnspacedRoles(lines.flatMap((line) => line.trim() || []).join());
   if (isPlain) return undefined;
   return items?.map(({ text, headings, comment = '' }) =>
     locationKindOfLabel(comment)

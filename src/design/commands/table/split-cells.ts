@@ -23,7 +23,9 @@ function isBorderRow(row: readonly string[]): boolean {
 
 /** Writes `control plane` and `master + etcd` without spaces, so that each stays in one cell. */
 export const withUnspacedRoles = (line: string): string =>
-  line.replace(/\b(control|load) (plane|balancer)/gi, '$1-$2').replace(/(?<=\S) \+ (?=\S)/g, '+');
+  line
+    .replace(/\b(control|load) (plane|balancer)/gi, '$1-$2')
+    .replace(/(?<=\S) ([+&]) (?=\S)/g, '$1');
 
 function splitAtBlanks(text: string, separator: Separator): string[][] {
   const gap = separator === 'blanks' ? / {2,}|\t/ : /[ \t]+/;

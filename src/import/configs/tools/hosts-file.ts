@@ -1,3 +1,4 @@
+import { isHeaderRow } from '../../../design/commands/table/column-fields.ts';
 import { locationKindOfLabel } from '../../../design/commands/table/headings.ts';
 import { hostsFileComments } from '../../../design/commands/table/outline.ts';
 import { readRoles } from '../../../design/commands/table/words.ts';
@@ -21,6 +22,7 @@ export const hostsFileReader: ConfigReader = {
   // and name alone could be a spreadsheet or an inventory.
   canRead: (text, file) =>
     (!/^\[|=/m.test(text) &&
+      !isHeaderRow(/^[^#\s].*/m.exec(text)?.[0].split(/\s+/) ?? []) &&
       /(?:^|[/\\])(?:etc[-_.])?(?:quorate-)?hosts(?:-joined)?(?:\.txt)?$/.test(file) &&
       /^[ \t]*[\d.]{7,15}[ \t]+[A-Za-z]/m.test(text)) ||
     /^[ \t]*(?:127\.0\.0\.1|::1)[ \t]+(?:\S+[ \t]+)*(?:ip6-)?localhost\b/m.test(text) ||
