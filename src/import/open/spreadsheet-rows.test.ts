@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readTable } from '../../design/commands/table/read-table.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
+import { designFromPastedHosts, pasteHostList } from '../../testing/edits/pasted-rows.ts';
 import { importedAndPasted } from '../../testing/imports/both-builders.ts';
 import { importOutcome, openText } from '../../testing/imports/opened-text.ts';
 import { judge } from '../../verdict/judge/judge.ts';
@@ -140,6 +141,20 @@ it.each([
   'ip\tname\trole\n10.0.0.11\tsrv1\tmaster\n10.0.0.12\tsrv2\tmaster\n10.0.0.13\tsrv3\tmaster',
 ])('takes no host for a header, and no table for /etc/hosts: %j', async (text) => {
   expect(importOutcome(await openText(text, 'hosts.txt'))).toMatchObject({ masters: 3, marks: [] });
+});
+
+it('keeps the mark of a shifted cell until all hosts are pasted again', () => {
+  const rows = [
+    ['cp-1', '10.0.0.11', 'master+etcd', 'R1'],
+    ['cp-2', '10.0.0.12', 'master+etcd', 'R2'],
+    ['arb-1', '10.0.0.13', 'etcd witness', 'R1'],
+  ];
+  const listWith = (gap: string): string => rows.map((cells) => cells.join(gap)).join('\n');
+  const choices = { confirmed: true, isPreviewed: true };
+  const design = designFromPastedHosts(listWith(' '), undefined, choices);
+  const marksAfter = (text: string) => pasteHostList(design, text, choices).checks.leftOut;
+  expect(marksAfter('name;role;zone\nnode-1;worker;R1')).toMatchObject([{ kind: 'shifted-cell' }]);
+  expect(marksAfter(listWith(';'))).toBeUndefined();
 });
 
 it('suspects no shifted cell if tabs separate a remark that names a zone', async () => {
