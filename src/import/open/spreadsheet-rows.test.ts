@@ -4,6 +4,7 @@ import { readTable } from '../../design/commands/table/read-table.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { designFromPastedHosts, pasteHostList } from '../../testing/edits/pasted-rows.ts';
 import { importedAndPasted } from '../../testing/imports/both-builders.ts';
+import { haproxyFile, importFiles } from '../../testing/imports/imported.ts';
 import { importOutcome, openText } from '../../testing/imports/opened-text.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 
@@ -141,6 +142,14 @@ it.each([
   'ip\tname\trole\n10.0.0.11\tsrv1\tmaster\n10.0.0.12\tsrv2\tmaster\n10.0.0.13\tsrv3\tmaster',
 ])('takes no host for a header, and no table for /etc/hosts: %j', async (text) => {
   expect(importOutcome(await openText(text, 'hosts.txt'))).toMatchObject({ masters: 3, marks: [] });
+});
+
+it('still takes addresses from a hosts file whose header has only “IP” and “Hostname”', async () => {
+  const { masters } = await importFiles({
+    'haproxy.cfg': haproxyFile({ servers: ['a tower:6443'] }),
+    'hosts.txt': 'IP Hostname\n10.0.0.11 tower\n',
+  });
+  expect(masters).toEqual([expect.stringContaining('10.0.0.11')]);
 });
 
 it('keeps the mark of a shifted cell until all hosts are pasted again', () => {

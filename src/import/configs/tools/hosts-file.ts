@@ -1,7 +1,7 @@
 import { isHeaderRow } from '../../../design/commands/table/column-fields.ts';
 import { locationKindOfLabel } from '../../../design/commands/table/headings.ts';
 import { hostsFileComments } from '../../../design/commands/table/outline.ts';
-import { readRoles } from '../../../design/commands/table/words.ts';
+import { fieldOfHeader, placeFields, readRoles } from '../../../design/commands/table/words.ts';
 import { groupBy } from '../../../design/model/utils/group-by.ts';
 import { canonicalIp } from '../../../design/model/network/ip.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
@@ -22,7 +22,7 @@ export const hostsFileReader: ConfigReader = {
   // and name alone could be a spreadsheet or an inventory.
   canRead: (text, file) =>
     (!/^\[|=/m.test(text) &&
-      !isHeaderRow(/^[^#\s].*/m.exec(text)?.[0].split(/\s+/) ?? []) &&
+      !hasHeaderOfList(text) &&
       /(?:^|[/\\])(?:etc[-_.])?(?:quorate-)?hosts(?:-joined)?(?:\.txt)?$/.test(file) &&
       /^[ \t]*[\d.]{7,15}[ \t]+[A-Za-z]/m.test(text)) ||
     /^[ \t]*(?:127\.0\.0\.1|::1)[ \t]+(?:\S+[ \t]+)*(?:ip6-)?localhost\b/m.test(text) ||
@@ -112,6 +112,13 @@ function isCommentedAsVip([name = '']: readonly string[], line: string, above = 
     const read = readRoles(words.slice(0, at + 1).join(' '));
     return read.ok && read.roles.includes('vip');
   });
+}
+
+/** Whether the first line is a header with a role or location, which would be misread as aliases. */
+function hasHeaderOfList(text: string): boolean {
+  const words = /^[^#\s].*/m.exec(text)?.[0].split(/\s+/) ?? [];
+  const fields = new Set(words.map(fieldOfHeader));
+  return isHeaderRow(words) && (['role', ...placeFields] as const).some((each) => fields.has(each));
 }
 
 /** Whether the first lines are like `10.0.0.11 master-1.example.com master-1`, which no table has. */
