@@ -20,6 +20,7 @@ describe('a role cell with further words', () => {
     'VIP, etcd',
     'Worker (also master)',
     'HAProxy (also master)',
+    'HAProxy (also CP)',
     'HAProxy (etcd witness)',
     '控制+计算节点',
     '工作节点（兼 etcd）',
@@ -38,6 +39,7 @@ describe('a role cell with further words', () => {
     'HAProxy (master)',
     'HAProxy (keepalived master)',
     'HAProxy (port 6443)',
+    'HAProxy (for kube-apiserver)',
     'master (external etcd)',
   ])('raises no doubt: %s', async (cell) => {
     const text = listOf('m1,master', 'e1,etcd', `tower,${cell}`);

@@ -65,7 +65,8 @@ function isAboutBalancer(part: string): boolean {
 function hasMasterInPhrase(part: string): boolean {
   const unread = readRoles(part).ok ? (/\(([^()]*)/.exec(part)?.[1] ?? '') : part;
   const hasUnknownWord = !readRoles(unread).ok && wordsOf(unread).some((word) => !roleOfName(word));
-  return hasUnknownWord && roleWordPattern('control-plane').test(unread.toLowerCase());
+  // The API server and its port only say where a load balancer forwards to.
+  return hasUnknownWord && mentionsRole(unread.replace(/api ?server|6443/gi, ''), 'control-plane');
 }
 
 function mentionsRole(part: string, role: 'control-plane' | 'etcd'): boolean {
