@@ -57,6 +57,13 @@ describe('a role cell with further words', () => {
     },
   );
 
+  it('names a row whose cell has no clear role, even if the name suggests one', async () => {
+    for (const { leftOut } of await importedAndPasted(
+      listOf('m1,master', 'lb9,vip, ingress, master'),
+    ))
+      expect(leftOut.join()).toContain('lb9');
+  });
+
   it('never loses a master or an etcd member in silence', () => {
     const wanted = fc.constantFrom(
       ...['master', 'Control', 'Control Plane', 'control node', 'CP', '主节点', '控制'].map(
