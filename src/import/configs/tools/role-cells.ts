@@ -61,7 +61,7 @@ function isAboutBalancer(part: string): boolean {
   return /vip$|-lb$|^load-balancer$/.test(role ?? '');
 }
 
-/** Whether `part` has “master” beside a word that is no role, as `HAProxy (also master)` has. */
+/** Whether `part` mentions a master and has an unknown word, like “also” in `HAProxy (also master)`. */
 function hasMasterInPhrase(part: string): boolean {
   const unread = readRoles(part).ok ? (/\(([^()]*)/.exec(part)?.[1] ?? '') : part;
   const hasUnknownWord = !readRoles(unread).ok && wordsOf(unread).some((word) => !roleOfName(word));
