@@ -166,6 +166,15 @@ it('keeps the mark of a shifted cell until all hosts are pasted again', () => {
   expect(marksAfter(listWith(';'))).toBeUndefined();
 });
 
+it.each([
+  ['1', '2', '1'],
+  ['K1', 'K2', 'k1'],
+])('marks a shifted location that is a number or in lower case: %s %s %s', async (a, b, c) => {
+  const text = `cp-1 fd00::11 master ${a}\ncp-2 fd00::12 master ${b}\narb-1 fd00::13 etcd witness ${c}`;
+  for (const { leftOut } of await importedAndPasted(text))
+    expect(leftOut).toContain(`shifted-cell ${c}`);
+});
+
 it('suspects no shifted cell if tabs separate a remark that names a zone', async () => {
   const text = 'name\trole\tzone\tfallback\ncp-1\tmaster\tfra\tmuc\ncp-2\tmaster\tmuc';
   for (const { leftOut } of await importedAndPasted(text)) expect(leftOut).toEqual([]);
