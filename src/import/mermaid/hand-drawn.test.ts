@@ -26,6 +26,10 @@ const threeMembers = 'e1[etcd-1] & e2[etcd-2] & e3[etcd-3]';
 
 it.each([
   ['w1 & w2 --> a', ['dialed']],
+  ['w1 & w2 <--> a', ['dialed']],
+  ['a <--> w1 & w2', ['dialed']],
+  ['w1 --> a\nw2 --> b', ['dialed']],
+  ['w1 --> a & b & c\nw2 --> b', ['dialed']],
   ['w1 & w2 --> a & b & c', []],
   ['w1 & w2 --> v', []],
   ['a --> w1 & w2', []],
