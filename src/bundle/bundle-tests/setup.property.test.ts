@@ -134,6 +134,19 @@ it.each([
   expect(said.match(/^Step \d+: .*/gm)?.at(-1)).toContain(title);
 });
 
+it('stops before Terraform if the API has the name of an existing cloud load balancer', () => {
+  const address = 'shop-api-0a1b.elb.eu-west-1.amazonaws.com';
+  const design = topology().stacked(3).cloudLoadBalancer('aws', { address }).build();
+  const hosts = simulatedHostsFor(withAddressesByName(design));
+  const stopped = hosts.setup();
+  expect(stopped).toEqual({ ...stopped, status: 3 });
+  expect(stopped.said).toMatch(/Your turn:\s+\S+ is the provider’s name[^]*--from/);
+  expect(hosts.setup(['--check', '1']).status).toBe(1);
+  for (const fact of ['dns', 'outside']) hosts.happen(`cluster/${fact}`);
+  const skipped = hosts.setup(['--from', '2']);
+  expect(skipped).toEqual({ ...skipped, status: 0 });
+});
+
 it('names the host of a broken connection during kubeadm init, and goes on there', () => {
   const hosts = simulatedHostsFor(designOf(usual));
   hosts.happen('master-1/breaks');
