@@ -38,6 +38,19 @@ it.each([
   expect(await outcomeOf(`${vip} --> ${threeStacked}`, workers, lines)).toMatchObject({ marks });
 });
 
+it.each([
+  ['v[VIP 10.20.0.10]', 'w1 & w2 --> l1', ['dialed']],
+  ['v[VIP 10.20.0.10]', 'w1 --> l1\nw2 --> l2', ['dialed']],
+  ['v[AWS NLB]', 'w1 & w2 --> l1', ['dialed']],
+  ['v[VIP 10.20.0.10]', 'w1 & w2 --> l1 & l2', []],
+  ['v[VIP 10.20.0.10]', 'w1 & w2 --> v', []],
+])('marks workers that pass %s to only one load balancer: %s', async (endpoint, lines, marks) => {
+  const balancers = 'l1[haproxy-1] & l2[haproxy-2]';
+  const workers = 'w1[worker-1] & w2[worker-2]';
+  const front = `${endpoint} --> ${balancers} --> ${threeStacked}`;
+  expect(await outcomeOf(front, workers, lines)).toMatchObject({ marks });
+});
+
 describe('the members of a diagram', () => {
   it('form one cluster with a witness', async () => {
     const candidate = await open([...withWitness, 'a <--> b <--> c <--> a']);
