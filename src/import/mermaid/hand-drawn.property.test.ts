@@ -79,3 +79,28 @@ it('gives no vote to a shape that has none', async () => {
     { numRuns: 60 },
   );
 });
+
+it('reads each host behind the endpoint as a master, or marks the import', async () => {
+  const fronts = fc.constantFrom(
+    'v[kube-vip]',
+    'v[AWS NLB]',
+    'v[VIP 10.20.0.10] --> l1[haproxy-1] & l2[haproxy-2]',
+  );
+  const labels = fc.constantFrom(
+    'master-# + etcd',
+    'master-# (etcd)',
+    'master-# etcd',
+    'cp-# etcd',
+  );
+  const rows = fc.array(labels, { minLength: 3, maxLength: 5 });
+  await fc.assert(
+    fc.asyncProperty(fronts, rows, async (front, row) => {
+      const shapes = row.map((label, at) => `h${at}["${label.replace('#', `${at + 1}`)}"]`);
+      const peers = row.map((_, at) => `h${at}`).join(' <--> ');
+      const text = `flowchart TB\n${front} --> ${shapes.join(' & ')}\n${peers}`;
+      const { masters, marks } = importOutcome(await openText(text, 'a.mmd'));
+      expect(marks).toEqual(masters === row.length ? [] : ['guessed-shape']);
+    }),
+    { numRuns: 30 },
+  );
+});
