@@ -91,6 +91,7 @@ it('reads each host behind the endpoint as a master, or marks the import', async
     'master-# (etcd)',
     'master-# etcd',
     'cp-# etcd',
+    'srv-# etcd',
   );
   const rows = fc.array(labels, { minLength: 3, maxLength: 5 });
   await fc.assert(
@@ -102,5 +103,36 @@ it('reads each host behind the endpoint as a master, or marks the import', async
       expect(marks).toEqual(masters === row.length ? [] : ['guessed-shape']);
     }),
     { numRuns: 30 },
+  );
+});
+
+it('reads each shape that is named like a master as one, or marks the import', async () => {
+  const names = fc.constantFrom(
+    'master-#',
+    'fra1-k8s-master0#',
+    'cp#',
+    'Master Node #',
+    '控制节点#',
+  );
+  const programs = fc.constantFrom(
+    'etcd',
+    'kubelet',
+    'haproxy',
+    'keepalived',
+    'kube-vip',
+    'worker',
+  );
+  const forms = fc.constantFrom('N P', 'P N', 'N P fd00::3', 'N<br/>P', 'P<br/>N', 'N + P');
+  const lines = fc.constantFrom('v --> M', 'v --> a & b', 'v --> a & b & c');
+  await fc.assert(
+    fc.asyncProperty(names, programs, forms, lines, async (name, program, form, line) => {
+      const named = (n: number): string => name.replace('#', `${n}`);
+      const third = form.replace('P', program).replace('N', named(3));
+      const shapes = `a["${named(1)}"] & b["${named(2)}"] & c["${third}"]`;
+      const text = `flowchart TB\nv[AWS NLB]\nsubgraph M[Cluster]\n${shapes}\nend\n${line}`;
+      const { masters, marks } = importOutcome(await openText(text, 'a.mmd'));
+      expect(masters === 3 || marks.includes('guessed-shape')).toBe(true);
+    }),
+    { numRuns: 100 },
   );
 });

@@ -51,6 +51,17 @@ it.each([
   expect(await outcomeOf(front, workers, lines)).toMatchObject({ marks });
 });
 
+it.each([
+  ['keepalived MASTER 110', 'app'],
+  ['8443 to masters 6443', 'app'],
+  ['to cp-1, cp-2, cp-3', 'app'],
+  ['haproxy', 'ingress-controller-1'],
+])('sees no further master in “%s” or “%s”', async (detail, app) => {
+  const front = `v[VIP 10.20.0.10] --> l1["lb-1<br/>${detail}"] & l2[lb-2] --> ${threeStacked}`;
+  const outcome = await outcomeOf(front, `w[worker-1] --> i[${app}]`);
+  expect(outcome).toMatchObject({ masters: 3, marks: [] });
+});
+
 describe('the members of a diagram', () => {
   it('form one cluster with a witness', async () => {
     const candidate = await open([...withWitness, 'a <--> b <--> c <--> a']);
