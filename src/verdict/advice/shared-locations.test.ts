@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
+import { templateById } from '../../design/model/templates/registry.ts';
 import { topology, TopologyBuilder } from '../../testing/topology-builder.ts';
 import { compareDesigns } from './compare.ts';
 
@@ -26,4 +27,16 @@ it('does not reward taking a host out of its zone', () => {
 it('still sees what becomes worse together with new zones', () => {
   const single = topology().zones(3).stacked(3).loadBalancers(1).vip('10.0.0.100');
   expect(regressionsBetween(inZones(0), single)).toContainEqual({ of: 'tolerance', kind: 'host' });
+});
+
+it('counts the errors of the designs, not those of their copies without zones', () => {
+  const [single, stacked] = ['single-master', 'stacked-3-zones'].map((id) =>
+    indexTopology(templateById(id)!.build()),
+  );
+  const { rows, regressions } = compareDesigns(single!, stacked!);
+  expect(regressions).toEqual([]);
+  expect(rows).toContainEqual({
+    measure: { of: 'diagnostics', severity: 'error' },
+    trend: 'equal',
+  });
 });
