@@ -149,7 +149,7 @@ it.each(['drawn.json', 'drawn.yaml'])('writes the answer of render to %s', async
 it('says first that a folder has no design file, and which names those have', async () => {
   mkdirSync('bare');
   const said =
-    'quorate: bare has no design file. Design files are named topology.json, *.topology.json or *.topology.yaml.\n';
+    'quorate: bare has no design file. A design file ends in .json, .yaml or .yml, and has Quorate’s apiVersion.\n';
   expect(await runCli('check bare')).toMatchObject({ status: 2, err: said });
   writeFileSync('bare/notes.txt', 'Nothing about hosts.');
   expect((await runCli('check bare')).err).toContain(`${said}bare: `);

@@ -2,7 +2,8 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, extname, join, posix, relative, resolve, sep } from 'node:path';
 import type { Topology } from '../../design/model/topology.ts';
 import { expandDesignPaths } from '../check/expand-design-paths.ts';
-import { designFilePattern, designsBelow, isFolder } from '../input/files-below.ts';
+import { designsBelow, isFolder } from '../input/files-below.ts';
+import { mayBeDesignName } from '../input/is-design-file.ts';
 import { CliError } from '../cli-error.ts';
 import type { Invocation } from '../command.ts';
 import { readDesign } from '../input/files.ts';
@@ -102,9 +103,7 @@ function coversPath(given: string, path: string): boolean {
     .replace(/\*\*\/|\*+/g, (stars) => (stars === '**/' ? '(?:.*/)?' : '[^/]*'));
   const rest = given === '' ? path : new RegExp(`^${pattern}(?:$|/(.+))`).exec(path)?.[1];
   if (rest === undefined) return new RegExp(`^${pattern}$`).test(path);
-  return (
-    designFilePattern.test(posix.basename(rest)) && !/(?:^|\/)(?:\.|node_modules\/)/.test(rest)
-  );
+  return mayBeDesignName(posix.basename(rest)) && !/(?:^|\/)(?:\.|node_modules\/)/.test(rest);
 }
 
 /**

@@ -3,7 +3,7 @@ import { designsBelow, isFolder } from '../input/files-below.ts';
 import { isShareLinkArgument } from '../input/read-bytes.ts';
 
 /**
- * Expands the arguments into design paths, without duplicates. A folder is replaced by the topology
+ * Expands the arguments into design paths, without duplicates. A folder is replaced by the design
  * files below it. If it has none, it is kept, to be imported as config files.
  */
 export async function expandDesignPaths(paths: readonly string[]): Promise<readonly string[]> {

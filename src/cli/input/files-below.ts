@@ -1,6 +1,7 @@
-import { readdir, stat } from 'node:fs/promises';
+import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { isSkippedInFolder } from '../../import/open/folder-files.ts';
+import { isDesignFile } from './is-design-file.ts';
 
 /**
  * Files of a folder and its subfolders, sorted by name within each folder. Skips hidden files,
@@ -24,17 +25,11 @@ export async function isFolder(path: string): Promise<boolean> {
   return found?.isDirectory() === true;
 }
 
-/**
- * Matches the design files to look for in a folder, such as `topology.json` or
- * `prod.topology.yaml`.
- */
-export const designFilePattern = /^(?:.*\.)?topology\.(?:json|ya?ml)$/i;
-
-/** The topology files in a folder and its subfolders. */
+/** The design files in a folder and its subfolders. */
 export async function designsBelow(folder: string): Promise<string[]> {
   const designs = [];
   for await (const file of filesBelow(folder))
-    if (designFilePattern.test(basename(file))) designs.push(file);
+    if (await isDesignFile(basename(file), () => readFile(file))) designs.push(file);
   return designs;
 }
 
