@@ -12,8 +12,8 @@ inputs:
     description: Pages whose diagrams must be up to date, one in each line. Patterns such as docs/*.md work.
     default: ''
   fail-on:
-    description: What fails the step. One of red, error, warning, unknown and none. With red, the step fails exactly if the designer shows the verdict or a problem in red.
-    default: error
+    description: What fails the step. With red, whatever the designer shows in red, such as a drawn host or site whose loss stops the API. The levels error, warning and unknown fail on more, and none on nothing.
+    default: red
   fail-on-worse:
     description: If true, the step also fails if a design is worse than in the base, or if the base cannot be read.
     default: 'false'

@@ -69,7 +69,6 @@ jobs:
         with:
           designs: docs/examples
           pages: docs/examples/*.md
-          fail-on: red
           fail-on-worse: true
 
   image:

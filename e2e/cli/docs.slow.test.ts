@@ -72,7 +72,7 @@ beforeAll(() => {
 it('the README shows what check prints after a master has moved', async () => {
   const edit = '--put "cp-3 in fra" --survive host';
   typed([`quorate edit prod.topology.yaml ${edit} -o readme.topology.yaml`]);
-  const { status, out } = await quorate(['check', 'readme.topology.yaml', '--fail-on', 'red']);
+  const { status, out } = await quorate(['check', 'readme.topology.yaml']);
   expect(status).toBe(1);
   expect(blocksOf('../README', 'text')).toHaveLength(1);
   expect(notPrinted('../README', out)).toEqual([]);

@@ -7,6 +7,7 @@ import { shownSeverityOf } from '../verdict/judge/verdict-cause.ts';
 const texts = localizedTexts({
   red: 'Cause of the red verdict',
   amber: 'Cause of the amber verdict',
+  toFill: 'To fill in',
 });
 
 export const gradeNames = {
@@ -22,10 +23,11 @@ export function causeHeadingOf(index: TopologyIndex): Localized {
 
 /**
  * The label before a problem in a document. It is the severity, unless the page shows the problem in
- * the verdict's colour instead.
+ * the verdict's colour or as a value to fill in.
  */
 export function problemLabelOf(index: TopologyIndex, problem: Diagnostic): Localized {
-  const { severity } = problem;
+  const { severity, isGap } = problem;
+  if (isGap) return texts.toFill;
   return shownSeverityOf(index, problem) === severity
     ? gradeNames[severity]
     : causeHeadingOf(index);

@@ -29,7 +29,7 @@ import { appendRuleId } from '../../report/review-problems.ts';
 import type { Diagnostic } from '../../verdict/diagnostics/diagnostic.ts';
 import { renderDiagnostic, diagnosticTextsOf } from '../../verdict/diagnostics/render.ts';
 import { checkResultJson } from '../check/check-json.ts';
-import { countBySeverity, type Checked } from '../check/checked.ts';
+import { countAsShown, type Checked } from '../check/checked.ts';
 import { designReviewBlocks } from '../../report/review-report.ts';
 
 /** How one design has changed since the git base commit. */
@@ -170,7 +170,7 @@ function markdownSummary(comparison: BaseComparison, language: Language): BlockP
 }
 
 function errorCountOf({ checked }: DesignSinceBase): number | undefined {
-  return checked && countBySeverity(checked.diagnostics).error;
+  return checked && countAsShown(checked).error;
 }
 
 function terminalSummary(comparison: BaseComparison): BlockPart {

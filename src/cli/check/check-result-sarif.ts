@@ -27,7 +27,13 @@ import {
 } from '../../design/persistence/element-source-positions.ts';
 import { rulePagePath, sourceList } from '../../help/rule-pages/page.ts';
 import { failureTargetKind, printedName } from '../names.ts';
-import { countBySeverity, type Checked, type CheckedDesign, type UnreadDesign } from './checked.ts';
+import {
+  countBySeverity,
+  problemsAsShown,
+  type Checked,
+  type CheckedDesign,
+  type UnreadDesign,
+} from './checked.ts';
 
 const texts = localizedTexts({
   why: 'Why',
@@ -173,8 +179,13 @@ class Log {
     this.#places = text === undefined ? undefined : elementSourcePositions(text);
   }
 
+  /** A result's level is its colour in the page, because code scanning fails a check on errors. */
   results() {
-    return this.#checked.diagnostics.map((diagnostic) => this.#resultOf(diagnostic));
+    const values = this.#checked.diagnostics.filter(({ isGap }) => isGap);
+    return [
+      ...problemsAsShown(this.#checked).map((each) => this.#resultOf(each)),
+      ...values.map((each) => this.#resultOf({ ...each, severity: 'info' })),
+    ];
   }
 
   #resultOf(diagnostic: Diagnostic) {

@@ -3,6 +3,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { makeDesign, making } from '../../../tools/check/made-designs.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
+import { ruleById } from '../../verdict/diagnostics/registry.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 import { levels } from './exit-status.ts';
 
@@ -28,23 +29,24 @@ it('begins with the verdict, hides no rule, and gives only true advice', async (
     const { status, out } = await runCli(`check a.json --fail-on ${level}`);
     const lines = out.trimEnd().split('\n');
     expect(lines[0]).toBe(verdict);
-    expect(lines[1]).toMatch(/^\d+ errors?, \d+ warnings?, \d+ notes?, \d+ waived \(profile /);
+    expect(lines[1]).toMatch(
+      /^\d+ errors?, \d+ warnings?, \d+ notes?, \d+ waived \(must survive: /,
+    );
     expect(lines.at(-1)).toMatch(new RegExp(`^Exit ${status}\\b`));
     expect(lines.at(-1)?.match(/\bbecause\b/g)).toHaveLength(1);
-    expect(lines.at(-1)).toContain(`because --fail-on ${level} `);
     const hidden = Number(/^(\d+) notes? (?:is|are) hidden/m.exec(out)?.[1] ?? 0);
     const notes = diagnostics.filter(({ severity }) => severity === 'info');
     expect(hidden).toBeLessThanOrEqual(notes.length);
-    expect(hidden).toBeGreaterThanOrEqual(notes.filter(({ rule }) => !out.includes(rule)).length);
-    for (const { rule, severity } of diagnostics.filter((each) => each.severity !== 'info'))
-      expect(out).toContain(`${severity} [${rule}]`);
+    expect(hidden).toBeGreaterThanOrEqual(
+      notes.filter(({ rule }) => !out.includes(rule) && !ruleById.get(rule)?.gap).length,
+    );
+    for (const { rule } of diagnostics.filter((each) => each.severity !== 'info'))
+      expect(out).toContain(` [${rule}]`);
     const verbose = (await runCli('check a.json --verbose')).out;
     for (const { message } of diagnostics) expect(verbose).toContain(message);
 
     for (const [, other] of out.matchAll(/\buse --fail-on (\w+)/g)) {
-      const isRed = JSON.parse(json.out).colour === 'red';
-      const expected = status === 0 || isRed ? 1 : 0;
-      expect((await runCli(`check a.json --fail-on ${other}`)).status).toBe(expected);
+      expect((await runCli(`check a.json --fail-on ${other}`)).status).toBe(1);
       advised += 1;
     }
     for (const [, label = '', change] of out.matchAll(/(.*)\n *quorate edit a\.json (.*)/g)) {

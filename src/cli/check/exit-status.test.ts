@@ -3,6 +3,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import type { Severity } from '../../verdict/diagnostics/diagnostic.ts';
+import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import type { CheckedDesign } from './checked.ts';
 import { exitStatusOf, levels, type Level } from './exit-status.ts';
 
@@ -29,32 +30,34 @@ it.each([
   ['nothing', design('a', 3), ''],
   ['a note', design('a', 3, 'info'), ''],
   ['a warning', design('a', 3, 'warning'), 'warning'],
-  ['a warning about a value', design('a', 3, 'warning', true), 'warning'],
+  ['a recommended value to fill in', design('a', 3, 'warning', true), 'warning'],
   ['an error', design('a', 3, 'error'), 'red error warning unknown'],
-  ['an error about a value', design('a', 3, 'error', true), 'error warning unknown'],
-  ['a red verdict', design('a', 2), 'red'],
+  ['a required value to fill in', design('a', 3, 'error', true), 'error warning unknown'],
+  ['a red verdict', design('a', 2), 'red error warning unknown'],
 ])('fails a design with %s at the right levels', (_, checked, failing) => {
   const failed = levels.filter((level) => exitStatusOf([checked], level).status === 1);
   expect(failed.join(' ')).toBe(failing);
 });
 
 it('gives one reason, in terms of the level', () => {
-  expect(lastLine('red', design('a', 2, 'error'))).toBe(
-    'Exit 1, because --fail-on red fails on a red verdict.',
+  expect(lastLine('red', design('a', 2, 'error'))).toBe('Exit 1 because of a red verdict.');
+  expect(lastLine('red', design('a', 3, 'error', true))).toBe('Exit 0, because nothing is red.');
+  expect(lastLine('error', design('a', 3, 'error', true))).toBe(
+    'Exit 1, because --fail-on error fails on required values that are missing.',
   );
-  expect(lastLine('red', design('a', 3, 'error', true))).toBe(lastLine('red', design('a', 3)));
   expect(lastLine('red', design('a', 2, 'error'), design('b', 3), design('c', 3, 'error'))).toBe(
-    'Exit 1, because --fail-on red fails on a red verdict in a; errors in c.',
+    'Exit 1 because of a red verdict in a; errors in c.',
   );
 });
 
-it('recommends --fail-on red if the default differs from the designer', () => {
-  const advice = ' To fail on exactly what the designer shows in red, use --fail-on red.';
-  expect(lastLine('error', design('a', 2))).toBe(
-    `Exit 0 despite a red verdict, because --fail-on error (the default) fails only on errors.${advice}`,
+it.each([
+  ['nothing', topology()],
+  ['only load balancers', topology().loadBalancers(2).vip('10.0.0.100')],
+  ['masters without load balancing', topology().stacked(3)],
+])('fails a design that has %s as unfinished', (_, builder) => {
+  const index = indexTopology(builder.build());
+  const checked = { index, ...checkDesign(index) };
+  expect(lastLine('red', { ...design('a', 3), checked })).toBe(
+    'Exit 1 because of an unfinished design.',
   );
-  expect(lastLine('error', design('a', 3, 'error', true))).toBe(
-    `Exit 1, because --fail-on error (the default) fails on errors about values to fill in.${advice}`,
-  );
-  expect(lastLine('error', design('a', 3, 'error'))).not.toContain(advice);
 });

@@ -42,9 +42,9 @@ describe('checkText', () => {
   it('counts the notes that it hides', () => {
     const checked = checkWithWaivers();
     const shown = checked.diagnostics.find(({ fold, isGap }) => !fold && !isGap)!;
-    const note = { ...shown, severity: 'info' } as const;
+    const note = { ...shown, rule: 'security/audit-log-off', severity: 'info' } as const;
     const diagnostics = [shown, { ...note, fold: 'expected' }, { ...note, isGap: true }] as const;
-    expect(checkResultText({ ...checked, diagnostics }, 'en')).toContain('\n2 notes are hidden.');
+    expect(checkResultText({ ...checked, diagnostics }, 'en')).toContain('\n1 note is hidden.');
   });
 
   it('names a host and its component of the same name once', () => {

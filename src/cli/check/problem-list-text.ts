@@ -7,10 +7,12 @@ import {
   type MessageValue,
 } from '../../design/model/message.ts';
 import { skippedInputLines } from '../../design/model/provenance/left-out.ts';
+import { survivalGoalOf } from '../../design/model/requirements/survival-goal.ts';
 import { groupBy } from '../../design/model/utils/group-by.ts';
 import { isValueToFill } from '../../design/site/open-values.ts';
 import { groupBlock, untitledGroup, type BlockPart } from '../../report/blocks/block.ts';
 import { causeHeadingOf } from '../../report/problem-label.ts';
+import { describeGoalChoice } from '../../verdict/analysis/describe-demand.ts';
 import {
   severities,
   type Diagnostic,
@@ -24,19 +26,25 @@ import {
   hasNoProblems,
   unknownBesides,
 } from '../../verdict/diagnostics/unknown-facts.ts';
-import { explainsVerdict, withCauseFirst } from '../../verdict/judge/verdict-cause.ts';
+import { explainsVerdict } from '../../verdict/judge/verdict-cause.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 import { fullVerdictText } from '../../verdict/statement/statement.ts';
 import { printedName } from '../names.ts';
-import { countBySeverity, findUnusedWaivers, type Checked, type CheckedDesign } from './checked.ts';
+import {
+  countAsShown,
+  findUnusedWaivers,
+  problemsAsShown,
+  type Checked,
+  type CheckedDesign,
+} from './checked.ts';
 import { missingValuesBlock } from './missing-values-text.ts';
 import { shortNameList } from './short-list.ts';
 
 const texts = localizedTexts({
   problem: '{grade} [{rule}]: {says}',
-  sum: '{error}, {warning}, {info}, {waived} waived (profile {profile})',
+  sum: '{error}, {warning}, {info}, {waived} waived (must survive: {goal})',
   heading: '{heading}:',
-  onlyValues: 'These errors are only values to fill in, and do not change the verdict:',
+  toFill: { en: 'to fill in', as: 'grade' },
   possible: 'possible problem',
   unless: 'Unless {condition}:',
   unlessVerdict: 'If the condition in the verdict is not true:',
@@ -62,14 +70,14 @@ const counts: Readonly<Record<Severity, Localized>> = {
   info: { en: '{count} {count|note|notes}' },
 };
 
-/** The line below the verdict. Scripts search for its words. */
-export function problemCountsLine({ index, diagnostics, waived }: Checked): Message {
-  const found = countBySeverity(diagnostics);
+/** The line below the verdict: the numbers of problems by colour, and the design's goal. */
+export function problemCountsLine(checked: Checked): Message {
+  const found = countAsShown(checked);
   const counted = Object.fromEntries(
     severities.map((severity) => [severity, message(counts[severity], { count: found[severity] })]),
   );
-  const { profile } = index.topology.checks;
-  return message(texts.sum, { ...counted, waived: waived.length, profile });
+  const goal = describeGoalChoice(survivalGoalOf(checked.index.topology.checks));
+  return message(texts.sum, { ...counted, waived: checked.waived.length, goal });
 }
 
 /**
@@ -85,21 +93,22 @@ export function problemListBlocks(
 ): BlockPart {
   const { checked } = design;
   const { index, diagnostics, waived, conditional, unknown } = checked;
-  const isShown = ({ isGap, fold, severity }: Diagnostic): boolean =>
-    isVerbose || !(fold || (isGap && severity === 'info'));
-  const shown = withCauseFirst(index, diagnostics).filter(isShown);
-  const sections = groupBy(shown, (each) => {
-    if (explainsVerdict(index, each)) return 'cause';
-    return each.severity !== 'error' ? 'other' : each.isGap ? 'value' : 'error';
-  });
-  const [causes = [], errors = [], values = [], others = []] = (
-    ['cause', 'error', 'value', 'other'] as const
-  ).map((section) => {
-    const problems = sections.get(section) ?? [];
-    const entries = isVerbose ? problems.map((each): Entry => [each]) : groupByCause(problems);
-    return entries.map((entry) => problemBlock(index, entry, isVerbose));
-  });
-  const hidden = diagnostics.length - shown.length;
+  const problems = problemsAsShown(checked);
+  const shown = problems.filter((each) => isVerbose || !each.fold || explainsVerdict(index, each));
+  const blocksOf = (section: readonly Diagnostic[]): BlockPart[] =>
+    (isVerbose ? section.map((each): Entry => [each]) : groupByCause(section)).map((entry) =>
+      problemBlock(index, entry, isVerbose),
+    );
+  const sections = groupBy(shown, (each) =>
+    explainsVerdict(index, each) ? 'cause' : each.severity === 'error' ? 'error' : 'other',
+  );
+  const [causes = [], errors = [], others = []] = (['cause', 'error', 'other'] as const).map(
+    (section) => blocksOf(sections.get(section) ?? []),
+  );
+  const values = blocksOf(
+    diagnostics.filter(({ isGap, severity }) => isGap && (isVerbose || severity !== 'info')),
+  );
+  const hidden = problems.length - shown.length;
   const unused = findUnusedWaivers(checked).map(({ rule, element }) =>
     element === undefined ? rule : `${rule} (${printedName(index, element)})`,
   );
@@ -116,7 +125,6 @@ export function problemListBlocks(
       commands,
     ),
     untitledGroup(errors),
-    values.length > 0 && untitledGroup(texts.onlyValues, values),
     untitledGroup(
       others,
       waived.map((each) =>
@@ -131,6 +139,7 @@ export function problemListBlocks(
     ),
     possibleProblemBlocks(checked),
     leftOut.length > 0 && groupBlock(texts.leftOut, leftOut),
+    untitledGroup(values),
     missingValuesBlock(design, isVerbose),
     untitledGroup(
       describeUnknownFacts(unchecked, isClean),
@@ -173,12 +182,19 @@ function groupByCause(problems: readonly Diagnostic[]): Entry[] {
   ]);
 }
 
-function problemLine(problem: Diagnostic, grade: MessageValue = grades[problem.severity]): Message {
+function gradeOf({ severity, isGap }: Diagnostic): Localized {
+  return isGap ? texts.toFill : grades[severity];
+}
+
+function problemLine(problem: Diagnostic, grade: MessageValue = gradeOf(problem)): Message {
   const says = diagnosticTextsOf(problem).message;
   return message(texts.problem, { grade, rule: problem.rule, says });
 }
 
-/** A related error keeps its own sentence. The others show only their rule and elements. */
+/**
+ * A related error keeps its own sentence, unless it restates the loss. The others show only their
+ * rule and elements.
+ */
 function problemBlock(
   index: Checked['index'],
   [first, ...related]: Entry,
@@ -187,7 +203,8 @@ function problemBlock(
   const { message: says, remediation } = diagnosticTextsOf(first);
   const names = targetNames(index, first.targets);
   const isNamed = names.some((name) => renderMessage(says, 'en').includes(name));
-  const hasSentence = ({ severity, isGap }: Diagnostic): boolean => severity === 'error' && !isGap;
+  const hasSentence = ({ rule, severity, isGap }: Diagnostic): boolean =>
+    severity === 'error' && !isGap && ruleById.get(rule)?.restatesLoss !== true;
   const lesser = groupBy(
     related.filter((each) => !hasSentence(each)),
     ({ rule, severity }) => `${rule} ${severity}`,
@@ -204,7 +221,7 @@ function problemBlock(
             same.map(({ targets }) => targets[0]),
           ),
         ),
-        grade: grades[same[0].severity],
+        grade: gradeOf(same[0]),
         rule: same[0].rule,
         title: diagnosticTextsOf(same[0]).title,
       }),

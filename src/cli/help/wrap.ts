@@ -29,7 +29,10 @@ export function wrappedRows(
   columns: number,
   names: readonly string[] = rows.map(([name]) => name),
 ): string[] {
-  const width = Math.min(Math.max(...names.map(({ length }) => length)), Math.floor(columns / 3));
+  const width = Math.min(
+    Math.max(0, ...names.map(({ length }) => length)),
+    Math.floor(columns / 3),
+  );
   const indent = ' '.repeat(width + 4);
   return rows.flatMap(([name, meaning]) => {
     const fits = name.length <= width;

@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { makeDesign, making } from '../../../../tools/check/made-designs.ts';
-import { exitStatusOf } from '../../../cli/check/exit-status.ts';
+import { runCli } from '../../../cli/testing/run-here.ts';
 import { isUnfinished } from '../../../design/graph/sketch.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
+import { writeDocument } from '../../../design/persistence/write-document.ts';
 import { verdictReport } from '../../../report/verdict-report.ts';
 import { arbitraryDesign } from '../../../testing/generators/arbitrary-design.ts';
 import { countCases } from '../../../testing/generators/count-cases.ts';
 import { ordinaryDesign } from '../../../testing/generators/ordinary-design.ts';
-import { checkDesign } from '../../../verdict/diagnostics/run.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
 import { countedDiagnostics } from '../../store/counted-diagnostics.ts';
 import { assessmentOf } from './page-edits.ts';
@@ -22,7 +22,7 @@ function withCausesWaived(design: Topology, times: number): Topology {
   return withCausesWaived({ ...design, checks: { ...design.checks, waivers } }, times - 1);
 }
 
-it('shows the cause in the colour of the verdict, and red exactly if --fail-on red fails', async () => {
+it('shows the cause in the colour of the verdict, and red exactly if the default check fails', async () => {
   const seen = { green: countCases(), amber: countCases(), red: countCases() };
   const designs = fc.oneof(
     { weight: 2, arbitrary: making.map(makeDesign) },
@@ -38,8 +38,10 @@ it('shows the cause in the colour of the verdict, and red exactly if --fail-on r
     const { statement, diagnostics, unknown } = assessment;
     const { colour } = statement;
     const badge = countedDiagnostics({ assessment });
-    const checked = { index, ...checkDesign(index) };
-    const { status } = exitStatusOf([{ file: '', source: { path: '', text: '' }, checked }], 'red');
+    const stdin = new TextEncoder().encode(writeDocument(design));
+    const { status, out } = await runCli('check -', { readStandardInput: async () => stdin });
+    const errors = diagnostics.filter(({ shownAs }) => shownAs === 'error');
+    expect(out.split('\n')[1]).toMatch(new RegExp(`^${errors.length} errors?, `));
     const ofVerdict = colour === 'red' ? 'error' : colour === 'amber' ? 'warning' : undefined;
     expect(badge.worst).toBe(status === 1 ? 'error' : ofVerdict);
     expect(badge.worst === 'error').toBe(status === 1);
