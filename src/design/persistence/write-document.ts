@@ -1,3 +1,4 @@
+import { unwrapSchema } from '../model/schema/unwrap-schema.ts';
 import type { z } from '../model/schema/z.ts';
 import { topologySchema, type Topology } from '../model/topology.ts';
 
@@ -9,12 +10,6 @@ import { topologySchema, type Topology } from '../model/topology.ts';
 export function writeDocument(topology: Topology): string {
   return `${JSON.stringify(withCanonicalOrder(topology, topologySchema), null, 2)}\n`;
 }
-
-/**
- * The zod definition that applies to a value. Undefined for values under keys that the schema
- * lacks.
- */
-type Known = z.core.$ZodTypes['_zod']['def'] | undefined;
 
 function withCanonicalOrder(value: unknown, schema: z.core.$ZodType | undefined): unknown {
   if (typeof value !== 'object' || value === null) return value;
@@ -40,22 +35,4 @@ function withCanonicalOrder(value: unknown, schema: z.core.$ZodType | undefined)
     }
   }
   return Object.fromEntries(entries);
-}
-
-function zodDefinition(schema: z.core.$ZodType | undefined): Known {
-  return (schema as z.core.$ZodTypes | undefined)?._zod.def;
-}
-
-/** Unwraps defaults and optionals, and selects the option of a union by the value's `kind`. */
-function unwrapSchema(schema: z.core.$ZodType | undefined, value: object): Known {
-  let known = zodDefinition(schema);
-  while (known?.type === 'optional' || known?.type === 'default' || known?.type === 'prefault') {
-    known = zodDefinition(known.innerType);
-  }
-  if (known?.type !== 'union') return known;
-  const { kind } = value as { readonly kind?: unknown };
-  return known.options.map(zodDefinition).find((option) => {
-    const literal = option?.type === 'object' ? zodDefinition(option.shape['kind']) : undefined;
-    return literal?.type === 'literal' && literal.values.some((each) => each === kind);
-  });
 }

@@ -38,4 +38,9 @@ describe('hasSameAssessment', () => {
   ])('is false if %s', (_, command) => {
     expect(hasSameAssessment(design, edited(command))).toBe(false);
   });
+
+  it('is false if a note with a misspelt key is deleted', () => {
+    const notes = [{ id: 'note-1', text: 'On loan', onn: 'host-m1' }];
+    expect(hasSameAssessment({ ...design, notes }, design)).toBe(false);
+  });
 });

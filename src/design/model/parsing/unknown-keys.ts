@@ -1,66 +1,49 @@
-import { memoizeWeak } from '../utils/memoize.ts';
+import { unwrapSchema } from '../schema/unwrap-schema.ts';
+import type { z } from '../schema/z.ts';
 import { elementCollections, topologySchema, type Topology } from '../topology.ts';
+import { memoizeWeak } from '../utils/memoize.ts';
+import { pathText } from './parse-topology.ts';
 
-/** A key that the file keeps, but that has no effect, such as the misspelt `encryptSecret`. */
-export interface UnknownKey {
-  /** The section or element name that has the key. Empty for a top-level key. */
-  readonly owner: string;
-  readonly key: string;
-}
-
-interface Schema {
-  readonly def: {
-    readonly shape?: Readonly<Record<string, Schema & { readonly def: { values?: unknown[] } }>>;
-    readonly innerType?: Schema;
-    readonly element?: Schema;
-    readonly options?: readonly Schema[];
-  };
-}
+type Path = readonly (string | number)[];
 
 /** Whether a key belongs to another tool: `x-…` extensions, or `$schema` for editors. */
 const isExtensionKey = (key: string): boolean => key.startsWith('x-') || key.startsWith('$');
 
-export const unknownKeys = memoizeWeak((topology: Topology): UnknownKey[] => {
-  const whole = topologySchema as unknown as Schema;
-  const unknownKeysIn = (
-    owner: string,
-    value: object,
-    schema: Schema | undefined,
-  ): UnknownKey[] => {
-    const shape = schema && zodShapeFor(value, schema);
-    if (shape === undefined) return [];
-    return Object.keys(value)
-      .filter(
-        (key) =>
-          !Object.hasOwn(shape, key) &&
-          !isExtensionKey(key) &&
-          Reflect.get(value, key) !== undefined,
-      )
-      .map((key) => ({ owner, key }));
+/**
+ * The paths of the keys that the file keeps, but that have no effect, such as the misspelt
+ * `cluster.encryptSecret` or `etcd.members[2].Learner`.
+ */
+export const unknownKeys = memoizeWeak((topology: Topology): string[] => {
+  const found: string[] = [];
+  const visit = (value: unknown, schema: z.core.$ZodType | undefined, path: Path): void => {
+    if (typeof value !== 'object' || value === null) return;
+    const known = unwrapSchema(schema, value);
+    if (known?.type === 'array' && Array.isArray(value)) {
+      value.forEach((item, at) => visit(item, known.element, [...path, at]));
+    } else if (known?.type === 'record') {
+      for (const [key, each] of Object.entries(value)) visit(each, known.valueType, [...path, key]);
+    } else if (known?.type === 'object') {
+      const { shape } = known;
+      for (const [key, each] of Object.entries(value)) {
+        if (!Object.hasOwn(shape, key)) {
+          if (each !== undefined && !isExtensionKey(key) && !isFreeForm(shape))
+            found.push(pathText(withElementName(topology, [...path, key])));
+        } else if (typeof each === 'object') visit(each, shape[key], [...path, key]);
+      }
+    }
   };
-  const schemaOf = (part: string): Schema | undefined => whole.def.shape?.[part];
-  return [
-    ...unknownKeysIn('', topology, whole),
-    ...(['cluster', 'network', 'assumptions', 'checks'] as const).flatMap((part) =>
-      unknownKeysIn(part, topology[part], schemaOf(part)),
-    ),
-    ...elementCollections.flatMap((list) =>
-      topology[list].flatMap((element) => {
-        const name = typeof element['name'] === 'string' ? element['name'] : element.id;
-        return unknownKeysIn(name, element, schemaOf(list));
-      }),
-    ),
-  ];
+  visit(topology, topologySchema, []);
+  return found;
 });
 
-/**
- * Returns the zod object shape that applies to `value`, by unwrapping defaults, arrays and unions
- * on `kind`.
- */
-function zodShapeFor(value: { readonly kind?: unknown }, { def }: Schema): object | undefined {
-  const inner =
-    def.innerType ??
-    def.element ??
-    def.options?.find((option) => option.def.shape?.['kind']?.def.values?.includes(value.kind));
-  return inner === undefined ? def.shape : zodShapeFor(value, inner);
+/** Whether an object takes any key, because the schema names none, as for imported kubeadm fields. */
+const isFreeForm = (shape: object): boolean => Object.keys(shape).length === 0;
+
+/** Replaces `hosts[2]` with the name of that element, which users find faster than a position. */
+function withElementName(topology: Topology, path: Path): Path {
+  const [list, at, ...rest] = path;
+  const collection = elementCollections.find((each) => each === list);
+  const element = collection && topology[collection][Number(at)];
+  if (element === undefined) return path;
+  return [typeof element['name'] === 'string' ? element['name'] : element.id, ...rest];
 }

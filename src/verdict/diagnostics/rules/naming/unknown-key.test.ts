@@ -33,5 +33,15 @@ ruleTester(rule, {
       diagnostics: [{ messageId: 'unknown' }],
       fix: 'none',
     },
+    {
+      name: 'a misspelt key of an etcd member',
+      topology: topology()
+        .stacked(3)
+        .with(({ etcdClusters: [etcd] }) => {
+          Object.assign(etcd!.members[2]!, { Learner: true });
+        }),
+      diagnostics: [{ messageId: 'unknown', data: { count: 1 } }],
+      fix: 'none',
+    },
   ],
 });
