@@ -5,11 +5,14 @@ import { CliError } from '../cli-error.ts';
 import { textOption, type Invocation, type OptionValues } from '../command.ts';
 import { describeFileError } from '../output/file-problem.ts';
 import { builtWebAppFolder, serveStaticFolder, type OtherAnswer } from './page-server.ts';
+import { servesQuorate } from './serves-quorate.ts';
 
 const texts = localizedTexts({
   notBuilt: 'The designer is not built. Run npm run build.',
-  portInUse:
-    'Port {port} is in use, maybe by Quorate itself. Open {url}, or choose another port with --port. Each port has its own saved designs.',
+  usedByQuorate:
+    'Quorate is already running on port {port}. Open {url}, or choose another port with --port. Each port has its own saved designs.',
+  usedByOther:
+    'Port {port} is in use by a program that does not answer as Quorate. Stop that program, and try again. You can choose another port with --port, but each port has its own saved designs.',
   noPort: 'Port {port} cannot be used: {problem}.',
   port: '--port {text}: use a number up to 65535.',
 });
@@ -32,6 +35,17 @@ export interface DesignerOptions {
   readonly other?: OtherAnswer;
 }
 
+/** Thrown if the port is in use by another process that serves the designer. */
+export class QuorateAlreadyRuns extends CliError {
+  readonly url: string;
+
+  constructor(port: number) {
+    const url = localhostUrl(port);
+    super(message(texts.usedByQuorate, { port, url }));
+    this.url = url;
+  }
+}
+
 /** Serves the designer on the port of `--port`. Throws CliError if that is not possible. */
 export async function startDesigner(
   { options }: Invocation,
@@ -41,12 +55,12 @@ export async function startDesigner(
   const folder = builtWebAppFolder();
   if (folder === undefined) throw new CliError(message(texts.notBuilt));
   const listen = (port: number): Promise<Server> =>
-    serveStaticFolder(folder, port, other).catch((error: NodeJS.ErrnoException) => {
+    serveStaticFolder(folder, port, other).catch(async (error: NodeJS.ErrnoException) => {
       if (error.code !== 'EADDRINUSE')
         throw new CliError(message(texts.noPort, { port, problem: describeFileError(error) }));
       if (chosen === undefined && port < usualPort + morePorts) return listen(port + 1);
-      const data = { port, url: localhostUrl(port) };
-      throw new CliError(message(texts.portInUse, data));
+      if (await servesQuorate(localhostUrl(port))) throw new QuorateAlreadyRuns(port);
+      throw new CliError(message(texts.usedByOther, { port }));
     });
   const server = await listen(chosen ?? usualPort);
   const { port } = server.address() as AddressInfo;
