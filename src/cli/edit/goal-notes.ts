@@ -2,6 +2,7 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { hostsLackingLocation } from '../../design/graph/unplaced.ts';
 import { survivalGoalOf } from '../../design/model/requirements/survival-goal.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { bestRepair } from '../../verdict/advice/advise.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { describeDemand } from '../../verdict/analysis/describe-demand.ts';
 import { meetsToleranceDemand } from '../../verdict/analysis/reaches.ts';
@@ -10,28 +11,57 @@ import { goalOfDesign } from '../../verdict/goal/goal-of-design.ts';
 import { mostGoalHosts } from '../../verdict/goal/goal.ts';
 import { blockerOf, judge } from '../../verdict/judge/judge.ts';
 import { withLikelyAnswers } from '../../verdict/statement/likely-answers.ts';
+import { apiLikelyWorks } from '../../verdict/statement/statement.ts';
 import { questionOf } from '../../verdict/unknown/questions.ts';
+import { logMessage, type Invocation } from '../command.ts';
 
 const texts = localizedTexts({
   reached: 'The design reaches its goal “{goal}”.',
   open: 'The goal “{goal}” depends on an open question: {question}',
   doubted: 'The goal “{goal}” is not proven. The verdict: {verdict}.',
   missed: 'No repair reaches the goal “{goal}”. The verdict: {verdict}.',
+  repairable: 'The design misses its goal “{goal}”. Its verdict: {verdict}.',
+  exit: 'Exit 1, because the design does not reach its goal “{goal}”.',
   smaller: 'more locations, or a smaller goal',
   impossible: 'No repair reaches the goal “{goal}”. {reason} What would help: {remedies}.',
 });
 
-/** Says that a design without a further repair reaches its goal, or why it does not. */
-export function describeGoalState(index: TopologyIndex): Message {
+/** The result of `--apply goal`. */
+export interface GoalOutcome {
+  /** The name of the goal, if the design does not reach it. */
+  readonly missed: Message | undefined;
+  /** Says that the design reaches its goal, or why it does not. */
+  readonly note: Message;
+}
+
+/** An open question counts with its likely answer, as in the rule `failure-domain/goal-missed`. */
+export function goalOutcomeOf(index: TopologyIndex): GoalOutcome {
   const demand = survivalGoalOf(index.topology.checks);
+  const likely = withLikelyAnswers(index);
+  const isMet =
+    apiLikelyWorks(judge(index)) && meetsToleranceDemand(demand, likely, computeVerdict(likely));
+  const goal = describeDemand(demand);
+  return { missed: isMet ? undefined : goal, note: describeGoalState(index, goal, isMet) };
+}
+
+/** The exit status of an edit: 1 if `--apply goal` has missed the goal. Logs the reason. */
+export function exitStatusOfEdit(
+  { missedGoal }: { readonly missedGoal: Message | undefined },
+  invocation: Invocation,
+): 0 | 1 {
+  if (missedGoal === undefined) return 0;
+  logMessage(invocation, message(texts.exit, { goal: missedGoal }));
+  return 1;
+}
+
+function describeGoalState(index: TopologyIndex, goal: Message, isMet: boolean): Message {
   const {
     state,
     facts: [fact],
     sentence,
   } = judge(index);
-  const data = { goal: describeDemand(demand), verdict: sentence };
-  const likely = withLikelyAnswers(index);
-  const isMet = meetsToleranceDemand(demand, likely, computeVerdict(likely));
+  const data = { goal, verdict: sentence };
+  if (!isMet && bestRepair(index) !== undefined) return message(texts.repairable, data);
   const impossible = isMet ? undefined : describeImpossibleGoal(index);
   if (impossible !== undefined) return impossible;
   const question = fact && questionOf(index, fact)?.text;

@@ -28,3 +28,21 @@ it.each(
   expect(saved).toContain('name: hyperv-4');
   expect(out).toContain('taken from the names');
 });
+
+it.each(
+  [
+    ['', 'Created typo0.yaml\n'],
+    ['--dry-run', ''],
+    ['-o copy.yaml', 'Wrote copy.yaml\n'],
+  ].map(([option, last], at) => ({ option, last, file: `typo${at}.yaml` })),
+)('says that a file did not exist: $option', async ({ option, last, file }) => {
+  const { out, err } = await runCli(`edit ${file} --put "w1 worker" --format json ${option}`);
+  expect(err).toBe(`${file} did not exist, so this is a new design.\n${last}`);
+  expect(JSON.parse(out)).toMatchObject({ created: true });
+});
+
+it('tells a new file from an edited one', async () => {
+  expect((await runCli('edit b.yaml --start stacked')).err).toBe('Created b.yaml\n');
+  const { out, err } = await runCli('edit b.yaml --put "w9 worker" --format json');
+  expect([err, JSON.parse(out).created]).toEqual(['Wrote b.yaml\n', false]);
+});

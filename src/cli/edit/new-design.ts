@@ -6,7 +6,7 @@ import { emptyTopology } from '../../design/model/topology.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
 import { parseDesignGoal } from '../design/goal-options.ts';
-import { designNameFromPath } from '../output/numbered-file-name.ts';
+import { designNameFromPath, hasDesignExtension } from '../output/numbered-file-name.ts';
 import { isShareLinkArgument } from '../input/read-bytes.ts';
 import { sharedTexts } from '../shared-texts.ts';
 import type { RequestedChanges } from './changes.ts';
@@ -31,7 +31,6 @@ export async function newDesign(
   environment: CliEnvironment,
   voice: Voice,
 ): Promise<DesignSource> {
-  assertDesignExtension(file, voice);
   const {
     topology,
     notes,
@@ -45,8 +44,6 @@ export async function newDesign(
 export function assertDesignExtension(file: string, { refuse }: Voice): void {
   if (!hasDesignExtension(file)) refuse(texts.extension, { file });
 }
-
-export const hasDesignExtension = (file: string): boolean => /\.(?:json|ya?ml)$/i.test(file);
 
 async function startingDesign(
   file: string,

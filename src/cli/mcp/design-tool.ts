@@ -10,6 +10,8 @@ const texts = localizedTexts({
   repeated: 'The user has undone this change, so it was not saved. Ask before you repeat it.',
   undone: 'The user has undone your last change.',
   edited: 'The user has edited the file since your last change.',
+  goalMissed: 'The design does not reach its goal “{goal}”. Tell the user.',
+  created: 'Created {file}.',
   saved: 'Saved {file}.',
   unchanged: '{file} is unchanged.',
 });
@@ -40,11 +42,14 @@ export const designTool = defineTool({
     await saveEdit(edit, voice);
     if (before !== after) written.set(file, { before, after });
     else if (last !== undefined && !isTouched) written.set(file, last);
+    const edited = before === after ? texts.unchanged : texts.saved;
     return [
-      ...(edit.warning === undefined ? [] : [edit.warning]),
-      ...(isTouched ? [voice.say(isUndone ? texts.undone : texts.edited)] : []),
-      voice.say(before === after ? texts.unchanged : texts.saved, { file }),
+      edit.warning,
+      edit.missedGoal && voice.say(texts.goalMissed, { goal: edit.missedGoal }),
+      isTouched ? voice.say(isUndone ? texts.undone : texts.edited) : undefined,
+      edit.newFileWarning,
+      voice.say(before === undefined ? texts.created : edited, { file }),
       ...edit.lines,
-    ];
+    ].filter((line) => line !== undefined);
   },
 });

@@ -10,3 +10,5 @@ export function numberedFileName(output: string, position: number): string {
 export function designNameFromPath(file: string): string {
   return basename(file).replace(/(\.topology)?\.(json|ya?ml)$/, '');
 }
+
+export const hasDesignExtension = (file: string): boolean => /\.(?:json|ya?ml)$/i.test(file);
