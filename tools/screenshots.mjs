@@ -137,7 +137,7 @@ async function savePicture(page, file) {
 function drawFirstCluster() {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorate-'));
   writeFileSync(path.join(folder, 'hosts.csv'), HOSTS);
-  const edits = read('docs/first-cluster.md').match(/^quorate edit [^`]+/gm) ?? [];
+  const edits = read('docs/first-cluster.md').match(/^quorate (?:new|edit) [^`]+/gm) ?? [];
   const script = ['quorate() { node "$0" "$@"; }', ...edits].join('\n');
   execFileSync('sh', ['-ec', script, path.join(ROOT, 'dist-cli/quorate.js')], { cwd: folder });
   for (const [language, ending] of Object.entries({ en: '', zh: '.zh-CN' })) {

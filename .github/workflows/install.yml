@@ -44,7 +44,7 @@ jobs:
         run: |
           address=$(ip -json -4 address show dev eth0 | jq -r '.[0].addr_info[0].local')
           printf 'name,role,address\nmaster-1,master+etcd+worker,%s\n' "$address" >hosts.csv
-          node dist-cli/quorate.js edit one.topology.yaml --start hosts.csv \
+          node dist-cli/quorate.js new --hosts hosts.csv -o one.topology.yaml \
             --set cluster.sshUser=ops --set checks.profile=learning
           node dist-cli/quorate.js export one.topology.yaml -o bundle
       - run: sh setup.sh --examples-are-right
