@@ -12,7 +12,7 @@ const guesses: readonly (readonly [words: readonly string[], instead: string])[]
   [['generate', 'build', 'bundle', 'install', 'deploy'], 'quorate export FILE -o FOLDER'],
   [['fail', 'whatif', 'what-if'], 'quorate simulate FILE --fail NAME'],
   [['add', 'set', 'remove'], 'quorate help edit'],
-  [['ui', 'web', 'start'], 'quorate serve'],
+  [['ui', 'web', 'start'], 'quorate open'],
   [['version', '-v'], 'quorate --version'],
 ];
 
