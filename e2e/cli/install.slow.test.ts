@@ -56,7 +56,9 @@ it('works where it is installed from its archive, outside of its checkout', asyn
   expect(quorate('--version').out).toMatch(/^\d+\.\d+\.\d+\n$/);
   expect(quorate('new', '--template', 'stacked-3-zones', '-o', 'a.json').status).toBe(0);
   expect(quorate('check', 'a.json')).toMatchObject({ status: 0 });
-  expect(quorate('export', 'a.json', '-o', 'bundle')).toMatchObject({ status: 0 });
+  expect(quorate('export', 'a.json', '-o', 'bundle', '--install-scripts')).toMatchObject({
+    status: 0,
+  });
   expect(existsSync(path.join(project, 'bundle/RUNBOOK.md'))).toBe(true);
   // These load its fonts, and the packages that are installed beside it.
   for (const file of ['a.png', 'a.pdf']) {

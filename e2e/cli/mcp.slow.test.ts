@@ -101,7 +101,7 @@ it('does eight everyday tasks in ten calls, with at most 8,000 characters of ans
     /Before: Fails if master-1 is lost.*\nNow: Survives any one host\./,
   );
   // Clients follow the name of the API endpoint, so it must leave the first master, too.
-  await quorate(['export', `work/${one}`, '-o', 'one']);
+  await quorate(['export', `work/${one}`, '-o', 'one', '--install-scripts']);
   expect(readFileSync(path.join(folder, 'one/tools/hosts'), 'utf8')).toMatch(
     /^10\.0\.0\.10\s+k8s-api/m,
   );
@@ -189,13 +189,13 @@ describe('files', () => {
     expect(read(to)).toMatch(content);
   });
 
-  it('writes only the config files on request, and says what they lack', async () => {
+  it('writes only the config files, and says what they lack', async () => {
     await template('stacked-3-zones', 'a.json');
-    const options = { 'config-files': true };
-    const { text } = await agent.call('export', { file: 'a.json', to: 'only', options });
+    const { text } = await agent.call('export', { file: 'a.json', to: 'only' });
     expect(text).toContain('Interface of lb-1: eth0');
-    await quorate(['export', 'work/a.json', '-o', 'work/same', '--config-files']);
+    await quorate(['export', 'work/a.json', '-o', 'work/same']);
     expect(read('only/README.md')).toBe(read('same/README.md'));
+    const options = { 'config-files': true };
     const refused = await agent.call('export', { file: 'a.json', to: 'a.svg', options });
     expect(refused).toMatchObject({ isError: true, text: expect.stringContaining('a folder') });
   });

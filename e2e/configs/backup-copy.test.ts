@@ -1,7 +1,8 @@
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { buildBundle } from '../../src/bundle/bundle.ts';
+import { standaloneCollectScript } from '../../src/bundle/operator-tools/collect-script.ts';
 import type { InstallerId } from '../../src/design/model/control-plane/installer.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle } from './bundles.ts';
@@ -56,6 +57,7 @@ backup >&2
 async function onMaster(target: string, script: string) {
   const unpacked = unpackBundle(designWith(target));
   onTestFinished(() => unpacked.remove());
+  writeFileSync(path.join(unpacked.folder, 'collect.sh'), standaloneCollectScript());
   const overlay = path.join(unpacked.folder, '../system');
   for (const top of ['etc', 'var']) mkdirSync(path.join(overlay, top), { recursive: true });
   const readme = readFileSync(path.join(unpacked.folder, 'README.md'), 'utf8');
@@ -184,7 +186,7 @@ report 'wrong key' give 'secret_access_key = ${secret}x'
 report 'right key' give 'secret_access_key = ${secret}'
 report daily backup
 stat -c '%U %a' /etc/etcd/backup-credentials
-sh tools/collect.sh >&2 || :
+sh collect.sh running local >&2 || :
 grep -rlF ${secret} /etc/etcd /run/commands running
 sed -i s/tester/revoked/ /etc/etcd/backup-credentials
 report revoked backup

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { standaloneCollectScript } from '../../src/bundle/operator-tools/collect-script.ts';
@@ -10,7 +10,7 @@ import { unpackBundle } from './bundles.ts';
 import { withHosts } from './etcd-hosts.ts';
 import { describeWith, programPath, runProgram } from './tools.ts';
 
-describeWith(['namespaces', 'nsenter'], 'tools/collect.sh', () => {
+describeWith(['namespaces', 'nsenter'], 'collect.sh', () => {
   it('copies the files of running hosts without passwords, for a comparison', async () => {
     const design = withAddressesByName(
       topology().stacked(3).loadBalancers(2).vip('10.0.0.100', { authentication: true }).build(),
@@ -18,6 +18,8 @@ describeWith(['namespaces', 'nsenter'], 'tools/collect.sh', () => {
     const unpacked = unpackBundle(design);
     try {
       const pair = unpacked.hosts.filter(({ name }) => name.startsWith('lb-'));
+      writeFileSync(path.join(unpacked.folder, 'collect.sh'), standaloneCollectScript());
+      const logins = unpacked.hosts.map(({ address }) => `root@${address}`);
       const { stdout, stderr, status } = await withHosts(
         pair.map((at) => `${at.name} ${unpacked.root(at)} ${at.address}`).join('\n'),
         [],
@@ -25,7 +27,7 @@ describeWith(['namespaces', 'nsenter'], 'tools/collect.sh', () => {
 on lb-2 sh -c 'echo "# auth_pass topsecret" >>/etc/keepalived/keepalived.conf
   sed -i "s/priority .*/priority 77/" /etc/keepalived/keepalived.conf'
 cd ${sh(unpacked.folder)}
-tools/collect.sh || echo "status $?"
+sh collect.sh running ${logins.join(' ')} || echo "status $?"
 find running -type f | sort`,
       );
       // The masters of this test do not run.
@@ -39,7 +41,7 @@ find running -type f | sort`,
           'running/lb-2/etc/keepalived/keepalived.conf',
         ]),
       });
-      expect(stderr).toMatch(/^master-1: not collected/m);
+      expect(stderr).toMatch(/^[\d.]+: not collected/m);
 
       const files = stdout.match(/^running\/.*$/gm) ?? [];
       const given = files.map((file) => ({
@@ -70,7 +72,7 @@ find running -type f | sort`,
   });
 });
 
-describeWith(['shellcheck'], 'collect.sh without a design', () => {
+describeWith(['shellcheck'], 'collect.sh', () => {
   it('pleases shellcheck', async () => {
     const check = 'printf %s "$1" | "$0" -';
     const words = ['-c', check, programPath('shellcheck'), standaloneCollectScript()];

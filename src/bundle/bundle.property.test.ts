@@ -11,6 +11,8 @@ import { topology } from '../testing/topology-builder.ts';
 import { inLanguage, languages, renderMessage } from '../design/model/message.ts';
 import { buildBundle, exporterFailed } from './bundle.ts';
 import type { BundleFile } from './exporter.ts';
+import { designWithInstaller } from '../testing/generators/arbitrary-installer.ts';
+import type { Topology } from '../design/model/topology.ts';
 
 /** A valid design that produces every kind of file, with hostile text in every text field. */
 const hostileText = fc
@@ -66,16 +68,21 @@ const hostileText = fc
       .build();
   });
 
-const bundles = fc
-  .tuple(
-    fc.oneof(arbitraryTopology(), arbitraryBrokenTopology(), hostileText),
-    fc.constantFrom(...languages),
-  )
-  .map(([document, language]) => ({
+const designs = fc.oneof(arbitraryTopology(), arbitraryBrokenTopology(), hostileText);
+
+const bundlesOf = (documents: fc.Arbitrary<Topology>) =>
+  fc.tuple(documents, fc.constantFrom(...languages)).map(([document, language]) => ({
     topology: document,
     language,
     bundle: buildBundle(document, { language }),
   }));
+
+const bundles = bundlesOf(designs);
+const bundlesWithInventory = bundlesOf(
+  fc
+    .tuple(fc.constantFrom('kubespray', 'kubekey', 'kubeasz'), designs)
+    .map(([installer, design]) => designWithInstaller(installer, design)),
+);
 
 /** Returns the trimmed lines of `file`, without empty lines and comments. */
 function codeLinesOf(file: BundleFile, comment = '#'): string[] {
@@ -278,4 +285,21 @@ describe('a bundle of any topology', () => {
       }),
     );
   });
+});
+
+it('writes inventories without an error, in valid YAML and without a line from user text', () => {
+  const reached = countCases();
+  fc.assert(
+    fc.property(bundlesWithInventory, ({ bundle }) => {
+      expect(bundle.notes.filter(({ message }) => message.text === exporterFailed)).toEqual([]);
+      for (const file of bundle.files.filter(({ path }) => path.startsWith('tools/kube'))) {
+        const documents = /\.ya?ml$/.test(file.path)
+          ? parseAllDocuments(file.content, { version: '1.1' })
+          : [];
+        expect(documents.flatMap(({ errors, warnings }) => [...errors, ...warnings])).toEqual([]);
+        expect(codeLinesOf(file).filter((line) => !isExpectedLine(file, line))).toEqual([]);
+        reached(bundle);
+      }
+    }),
+  );
 });

@@ -14,7 +14,7 @@ test.each(['kubeadm', 'rke2'] as const)('all documents for %s have the same sect
   const design = designWithInstaller(id, hosts.build());
   const index = indexTopology(design);
   const inZip = (download: BundleDownload, path: string): string =>
-    runToEnd(buildDesignBundleInSteps(design, 'en', { download, hasExtras: false })).files.find(
+    runToEnd(buildDesignBundleInSteps(design, 'en', { download })).files.find(
       (file) => file.path === path,
     )!.content;
   const [page, ...others] = [

@@ -136,7 +136,7 @@ it.each([
 
 it('takes a name with a slash at its end for a folder, and .ZIP for a zip', async () => {
   await runCli('export prod.zip -o site.html/');
-  expect(existsSync('site.html/setup.sh')).toBe(true);
+  expect(existsSync('site.html/README.md')).toBe(true);
   await runCli('export prod.zip -o UPPER.ZIP');
   expect(read('UPPER.ZIP')).toMatch(/^PK/);
 });
@@ -159,7 +159,7 @@ it('lists the files of an export in JSON', async () => {
   const { out } = await runCli('export prod.zip -o again.zip --format json');
   expect(JSON.parse(out)).toMatchObject({
     errors: [],
-    files: expect.arrayContaining(['setup.sh']) as string[],
+    files: expect.arrayContaining(['README.md']) as string[],
   });
 });
 

@@ -36,6 +36,8 @@ export interface ComparedDesigns {
   };
   /** Notes on what the comparison did not cover. */
   readonly limits?: readonly Message[];
+  /** Present only if `after` is an export that is out of date. Says so, and how to renew it. */
+  readonly stale?: Message;
 }
 
 /** Names of the two designs, for example of their files. */
@@ -98,16 +100,22 @@ function hostDifferenceSections(
   ];
 }
 
-/** The summary line of a diff. It says “No differences” only if every host was compared. */
+/**
+ * The summary of a diff. It says “No differences” only if every host was compared, and never of a
+ * stale export.
+ */
 function diffSummaryLine(
   told: readonly ChangeDescription[],
-  { diff, hosts }: ComparedDesigns,
+  { diff, hosts, stale }: ComparedDesigns,
 ): BlockPart {
   const count = hosts?.differences.length ?? 0;
   const isOpen = (hosts?.notCompared.length ?? 0) > 0;
-  if (count > 0) return [message(texts.differences, { count }), isOpen && texts.open];
+  const onHosts = count > 0 && [message(texts.differences, { count }), isOpen && texts.open];
+  const changes = diffSummary(told, diff.drawnElsewhere.length);
+  if (stale !== undefined) return [told.length > 0 && changes, onHosts, stale];
+  if (onHosts) return onHosts;
   if (hosts?.comparedNothing) return texts.nothing;
-  return isOpen ? texts.partly : diffSummary(told, diff.drawnElsewhere.length);
+  return isOpen ? texts.partly : changes;
 }
 
 function sectionsByChangeKind(

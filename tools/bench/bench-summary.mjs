@@ -131,6 +131,7 @@ function commandLine() {
       timeOf([
         quorate,
         'export',
+        '--install-scripts',
         file(`${hosts}.topology.json`),
         '-o',
         file(`${(written += 1)}.zip`),

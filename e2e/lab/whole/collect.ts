@@ -23,13 +23,13 @@ interface ChangeByHand {
 
 export function collectPlays(stage: WholeStage): { title: string; run: () => Promise<void> }[] {
   return [
-    { title: 'collect.sh: nothing has changed', run: () => withLogins(stage) },
+    { title: 'collect.sh: nothing has changed', run: () => checkUnchanged(stage) },
     ...changesByHand(stage).map(({ title, at, change, undo, said }) => ({
       title: `collect.sh: ${title}`,
       run: async () => {
         await stage.hosts.sh(at.name, change);
         try {
-          await expectLines(stage, await collectFiles(stage, 'tools/collect.sh'), [said]);
+          await expectLines(stage, await collectFiles(stage), [said]);
         } finally {
           await stage.hosts.sh(at.name, undo);
         }
@@ -37,19 +37,14 @@ export function collectPlays(stage: WholeStage): { title: string; run: () => Pro
     })),
     {
       title: 'collect.sh: all is undone',
-      run: async () => expectLines(stage, await collectFiles(stage, 'tools/collect.sh'), []),
+      run: async () => expectLines(stage, await collectFiles(stage), []),
     },
   ];
 }
 
-/** The script without a design, with the port and the jump host on its command line. */
-async function withLogins(stage: WholeStage): Promise<void> {
-  const { hosts, access, controlPlanes } = stage.design.site;
-  await stage.hosts.sh(operatorComputer.name, 'cat >/root/collect.sh', standaloneCollectScript());
-  const jump = access.jumpHost === undefined ? [] : ['-J', access.jumpHost];
-  const logins = hosts.map(({ address }) => `${access.user}@${address}`);
-  const words = ['/root/collect.sh', '-p', access.port, ...jump, 'running', ...logins];
-  const files = await collectFiles(stage, command('sh', ...words));
+async function checkUnchanged(stage: WholeStage): Promise<void> {
+  const { hosts, controlPlanes } = stage.design.site;
+  const files = await collectFiles(stage);
   await expectLines(stage, files, []);
   const secret = files.find(({ text }) => /PRIVATE KEY|client-key-data/.test(text));
   if (secret !== undefined) stage.fault(`${secret.file} has a key.`);
@@ -62,10 +57,16 @@ async function withLogins(stage: WholeStage): Promise<void> {
   }
 }
 
-export async function collectFiles(stage: WholeStage, typed: string): Promise<GivenConfig[]> {
+/** Runs `collect.sh` for all hosts, with the port and the jump host on its command line. */
+export async function collectFiles(stage: WholeStage): Promise<GivenConfig[]> {
+  const { hosts, access } = stage.design.site;
+  await stage.hosts.sh(operatorComputer.name, 'cat >/root/collect.sh', standaloneCollectScript());
+  const jump = access.jumpHost === undefined ? [] : ['-J', access.jumpHost];
+  const logins = hosts.map(({ address }) => `${access.user}@${address}`);
+  const words = ['/root/collect.sh', '-p', access.port, ...jump, 'running', ...logins];
   const shell = new OperatorShell(stage);
   try {
-    await shell.typeAll([typed]);
+    await shell.typeAll([command('sh', ...words)]);
   } finally {
     shell.close();
   }

@@ -124,7 +124,7 @@ async function editManifest(stage: WholeStage, master: string): Promise<void> {
 }
 
 async function importCluster(stage: WholeStage): Promise<Topology> {
-  const { result } = await importConfigs(await collectFiles(stage, 'tools/collect.sh'));
+  const { result } = await importConfigs(await collectFiles(stage));
   if (!result.ok) throw new PlayFailure('The collected files give no design.');
   return result.design.topology;
 }

@@ -131,6 +131,13 @@ test('the first page offers the script that collects the files', async ({ design
   expect((await download).suggestedFilename()).toBe('collect.sh');
 });
 
+test('the menu offers that script while a design is open', async ({ unopened: designer }) => {
+  await designer.startFrom('single-master');
+  const download = designer.page.waitForEvent('download');
+  await designer.press('download-collect-script');
+  expect((await download).suggestedFilename()).toBe('collect.sh');
+});
+
 test('a folder is chosen by keyboard, and says what its import left out', async ({ designer }) => {
   const { page, canvas, verdict } = designer;
   const folder = test.info().outputPath('prod');
@@ -146,4 +153,20 @@ test('a folder is chosen by keyboard, and says what its import left out', async 
   await expect(page.getByRole('region', { name: /^Incomplete: 1 part/ })).toContainText(
     '10.0.0.10 may belong to a host or the VIP, and was not used. notes.txt:1',
   );
+});
+
+test('an import that asks for collect.sh offers it', async ({ designer }) => {
+  const { page, verdict } = designer;
+  await designer.openFiles(
+    { name: 'inventory', content: '[masters]\nm1 ansible_host=10.0.0.11\n' },
+    {
+      name: 'Vagrantfile',
+      content:
+        'Vagrant.configure("2") do |config|\n  config.vm.network "private_network", ip: "10.0.0.12"\nend\n',
+    },
+  );
+  await verdict.root.getByRole('button', namedBy('verdict:incomplete.label')).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', namedBy('app:actions.download-collect-script')).click();
+  expect((await download).suggestedFilename()).toBe('collect.sh');
 });

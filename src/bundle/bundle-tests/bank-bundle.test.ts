@@ -20,18 +20,12 @@ it('needs nothing from its reader', () => {
 });
 
 it('has one registry, pod network and endpoint in all files', () => {
-  const registries = uniqueMatches(
-    /(?<=^ *(?:imageRepository: |registry=|image_repository: |kube_image_repo: )).*/gm,
-  );
+  const registries = uniqueMatches(/(?<=^ *(?:imageRepository: |registry=)).*/gm);
   expect(registries).toEqual(['registry.bank.example:5000/kubernetes']);
   expect(uniqueMatches(/registry\.k8s\.io|docker\.io|ghcr\.io|quay\.io|pkgs\.k8s\.io/g)).toEqual(
     [],
   );
-  expect(uniqueMatches(/(?:pod_cidr|podSubnet|kube_pods_subnet): .*/g).toSorted()).toEqual([
-    'kube_pods_subnet: 172.20.0.0/16',
-    'podSubnet: 172.20.0.0/16',
-    'pod_cidr: 172.20.0.0/16',
-  ]);
+  expect(uniqueMatches(/podSubnet: .*/g)).toEqual(['podSubnet: 172.20.0.0/16']);
   expect(
     uniqueMatches(/(?:controlPlaneEndpoint|apiServerEndpoint): .*/g, ofDesign).toSorted(),
   ).toEqual([
@@ -74,14 +68,12 @@ it('logs in to every host as the user with sudo, at the port, through the jump h
 });
 
 it('mentions nothing that the design does not have', () => {
-  // Skips `collect.sh`, which also looks for programs that are not in the design.
-  const designed = ofDesign.filter(({ path }) => path !== 'tools/collect.sh');
   // The pattern allows cloud-init and its folder, because on-premises virtual machines have them
   // too.
   expect(
     uniqueMatches(
       /.*\b(?:cloud(?!-init|\/templates)|terraform|keepalived|kube-vip|vips?)\b.*/gi,
-      designed,
+      ofDesign,
     ),
   ).toEqual([]);
 });

@@ -52,7 +52,7 @@ const recordSteps: Readonly<Partial<Record<FrontKind, string>>> = {
 function downloadOf(installer: InstallerId, { topology }: TopologyIndex): Download {
   const complete = completeDesign(topology);
   const download = installer === 'kubeadm' ? 'configs' : 'installer';
-  const { files } = buildBundle(topology, { language: 'en', complete, download, hasExtras: false });
+  const { files } = buildBundle(topology, { language: 'en', complete, download });
   const read = (path: RegExp): string =>
     files.flatMap((file) => (path.test(file.path) ? file.content : [])).join('\n');
   const input = read(inputFiles[installer] ?? /^$/).replaceAll(/^ *#.*/gm, '');

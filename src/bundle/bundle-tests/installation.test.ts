@@ -32,12 +32,16 @@ it('names the image registry in every file that pulls images', () => {
   );
   expect(file('what-to-mirror.md')).toContain(`"docker://${registry}/\${image##*/}"`);
   expect(file('flannel.sh')).toContain(`s#image: .*/#image: ${registry}/#`);
-  // The files for Kubespray and KubeKey omit the registry, because their setting would apply to
-  // only some images. KubeKey needs a registry for the image of etcd.
-  expect(file('k8s-cluster.yml')).not.toContain(registry);
-  expect(file('kubekey/config.yaml').split(registry)).toHaveLength(2);
-  expect(file('tools/README.md')).toContain('settings of the design: Image registry.');
   expect(notes.join()).not.toContain('registry');
+});
+
+it('gives Kubespray and KubeKey no registry, whose setting would apply to only some images', () => {
+  const filesFor = (installer: 'kubespray' | 'kubekey') =>
+    bundleOf(designWith({ installer, imageRegistry: registry })).file;
+  expect(filesFor('kubespray')('k8s-cluster.yml')).toMatch(/kube_version/);
+  expect(filesFor('kubespray')('k8s-cluster.yml')).not.toContain(registry);
+  // KubeKey needs a registry for the image of etcd.
+  expect(filesFor('kubekey')('kubekey/config.yaml').split(registry)).toHaveLength(2);
 });
 
 it('pulls other images from their own registries if a mirror has only those of Kubernetes', () => {
@@ -83,7 +87,13 @@ no_proxy=${exceptions}
   expect(file('checks/downloads.sh')).toContain('reach_registry https://registry.k8s.io/v2/ ');
   expect(file('RUNBOOK.md')).toContain('. /etc/http-proxy.env && set +a && sh -s install ');
   expect(file('RUNBOOK.md')).toMatch(/flannel.sh \| \.\/on master-1/);
-  expect(file('all/all.yml')).toContain('additional_no_proxy: .example.com,192.168.0.0/16\n');
+  const kubespray = bundleOf({
+    ...document,
+    cluster: { ...document.cluster, installer: 'kubespray' },
+  });
+  expect(kubespray.file('all/all.yml')).toContain(
+    'additional_no_proxy: .example.com,192.168.0.0/16\n',
+  );
   expect(notes).toContainEqual(expect.stringContaining('skipped: a"; reboot #'));
 });
 
@@ -181,22 +191,23 @@ it('never writes the password of a proxy', () => {
   expect(notes.join() + file('topology.json')).not.toContain('geheim');
 });
 
-it('lists the settings that an installer does not get', () => {
+it.each([
+  ['kubespray', 'Kubespray ignore these settings of the design: Network plugin, Image registry.'],
+  [
+    'kubekey',
+    'KubeKey ignore these settings of the design: Network plugin, Image registry, ssh jump host.',
+  ],
+] as const)('lists the settings that %s does not get', (installer, sentence) => {
   const { file } = bundleOf(
     designWith({
+      installer,
       imageRegistry: registry,
       sshUser: 'ops',
       sshJumpHost: 'jump',
       podNetwork: 'none',
     }),
   );
-  const limits = file('tools/README.md');
-  expect(limits).toContain(
-    'Kubespray ignore these settings of the design: Network plugin, Image registry.',
-  );
-  expect(limits).toMatch(
-    /KubeKey ignore these settings of the design: Network plugin, Image registry, ssh jump host\./,
-  );
+  expect(file('tools/README.md')).toContain(sentence);
 });
 
 it('says that a registry is not valid', () => {

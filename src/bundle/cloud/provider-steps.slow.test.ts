@@ -26,9 +26,7 @@ function designIn(
 }
 
 function fileOf(design: Topology, path: string, download: BundleDownload = 'installer'): string {
-  const { files } = runToEnd(
-    buildDesignBundleInSteps(design, 'en', { download, hasExtras: false }),
-  );
+  const { files } = runToEnd(buildDesignBundleInSteps(design, 'en', { download }));
   return files.find((file) => file.path === path)?.content ?? '';
 }
 

@@ -90,7 +90,7 @@ it.each([
       .with((design) => design.hosts.forEach((host) => void (host.addresses = [])))
       .build();
     const { absent, chosen, errors, file } = bundleOf(sketch);
-    expect([absent.filter(({ path }) => !path.includes('kubeasz')), errors]).toEqual([[], []]);
+    expect([absent, errors]).toEqual([[], []]);
     expect(chosen.filter((each) => each.includes(prefix))).toHaveLength(7);
     expect(file('README.md')).toContain('## This bundle is a draft');
     expect(JSON.parse(file('topology.json'))).toEqual(JSON.parse(writeDocument(sketch)));

@@ -88,7 +88,7 @@ const documents = /\.md$|^(?:docs|checks)\/|^(?:topology\.json|inventory\.txt|to
 
 /** Returns the files and README commands that install something, and the README's lines on ignored settings. */
 function exportOf(design: Topology) {
-  const { files } = buildBundle(design, { language: 'en', hasExtras: false });
+  const { files } = buildBundle(design, { language: 'en' });
   const readme = files.find(({ path }) => path === 'README.md')?.content ?? '';
   const installed = files.filter(
     ({ path, content }) => !documents.test(path) && !content.includes('checksums of the design'),
@@ -135,7 +135,7 @@ describe.each(withFiles)('the export for %s', (installer) => {
 });
 
 const bundleOf = (design: Topology) =>
-  buildBundle(design, { language: 'en', complete: completeDesign(design), hasExtras: false });
+  buildBundle(design, { language: 'en', complete: completeDesign(design) });
 
 it('reports a problem beforehand if the export cannot write a file', () => {
   const reached = countCases(10);

@@ -14,12 +14,10 @@ const texts = localizedTexts({
   step: '**Your own task**, which no later step checks:',
 });
 
-/** A step by hand for each part of the design that the files for installer `id` do not build. */
-export function ownTasks(
-  index: TopologyIndex,
-  id = index.topology.cluster.installer ?? 'kubeadm',
-): Message[] {
-  return installerGapsOf(index, id).map(({ gap, part: { name } }) =>
+/** A step by hand for each part of the design that the files for its installer do not build. */
+export function ownTasks(index: TopologyIndex): Message[] {
+  const id = index.topology.cluster.installer ?? 'kubeadm';
+  return installerGapsOf(index).map(({ gap, part: { name } }) =>
     message(installerGaps[gap].byHand, { installer: installers[id].name, name }),
   );
 }

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { templates } from '../../design/model/templates/registry.ts';
 import { verbatim } from '../../design/model/message.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
-import { hostFiles } from '../inventories/host-files.ts';
 import { readinessOf } from './readiness.ts';
 
 const design = templates.find(({ id }) => id === 'stacked-3-zones')!.build();
@@ -23,12 +22,9 @@ it('calls load balancers alone unfinished, and gives them their files but no set
   expect(bundle.files.map(({ path }) => path)).not.toContain('setup.sh');
 });
 
-it('misses a file of a tool only for that tool, and puts errors first', () => {
+it('is incomplete if a file is missing, and puts errors first', () => {
   const reasons = [verbatim('why')];
-  const bundle = { ...draft, chosen: [], absent: [{ path: hostFiles.kubeasz, reasons }] };
-  expect([readinessOf(bundle), readinessOf({ ...bundle, installer: 'kubeasz' })]).toEqual([
-    'ready',
-    'incomplete',
-  ]);
-  expect(readinessOf({ ...draft, errors: reasons })).toBe('errors');
+  const bundle = { ...draft, absent: [{ path: 'hosts/lb-1/install.sh', reasons }] };
+  expect(readinessOf(bundle)).toBe('incomplete');
+  expect(readinessOf({ ...bundle, errors: reasons })).toBe('errors');
 });

@@ -1,6 +1,4 @@
 import type { DesignBundle } from '../design-bundle.ts';
-import { hostFiles } from '../inventories/host-files.ts';
-import type { AbsentFile } from './notes.ts';
 
 /**
  * Whether a bundle can be installed. All but `ready` are drafts.
@@ -27,17 +25,6 @@ export function readinessOf(bundle: BundleOutline): Readiness {
   if (bundle.isSketch) return 'unfinished';
   if (bundle.errors.length > 0) return 'errors';
   if (bundle.obstacles.length > 0) return 'unbuildable';
-  if (missingFiles(bundle).length > 0) return 'incomplete';
+  if (bundle.absent.length > 0) return 'incomplete';
   return bundle.chosen.length > 0 ? 'examples' : 'ready';
-}
-
-/**
- * Returns the files that could not be written, without those for other installers. For example, an
- * IPv6 design has no kubeasz file, but kubeadm does not need it.
- */
-export function missingFiles({ absent, installer }: BundleOutline): AbsentFile[] {
-  const others = Object.keys(hostFiles).flatMap((tool) =>
-    tool === installer ? [] : `tools/${tool}/`,
-  );
-  return absent.filter(({ path }) => !others.some((folder) => path.startsWith(folder)));
 }

@@ -87,12 +87,11 @@ it('names the VIP of Talos, and has nothing that needs ssh', () => {
   expect(file('cluster.mmd')).toContain('api (Talos VIP)');
 });
 
-it('has the files of Kubespray, and says that those of plain kubeadm are not for its hosts', () => {
+it('has the files of Kubespray, and none for plain kubeadm', () => {
   const file = bundleFileReader('kubespray', withBalancerPair());
   expect(file('README.md')).toContain('ansible-playbook -i');
-  expect(file('README.md')).toContain('Do not use them on hosts of Kubespray');
-  expect(file('RUNBOOK.md')).toContain('Do not follow it on hosts of Kubespray');
-  expect([file('inventory/hosts.yaml'), file('setup.sh'), file('init.yaml')]).not.toContain('');
+  expect(file('inventory/hosts.yaml')).not.toBe('');
+  expect(['RUNBOOK.md', 'setup.sh', 'init.yaml'].map(file)).toEqual(['', '', '']);
 });
 
 it('installs nothing of kubeadm with a load balancer on a master of Kubespray', () => {

@@ -1,12 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { buildBundle } from '../bundle.ts';
+import { designWithInstaller } from '../../testing/generators/arbitrary-installer.ts';
 
 function kubeaszExportOf(builder: TopologyBuilder) {
-  const { files, notes, limits } = buildBundle(builder.build(), { language: 'en' });
+  const design = designWithInstaller('kubeasz', builder.build());
+  const { files, notes, limits } = buildBundle(design, { language: 'en' });
   const content = files.find(({ path }) => path === 'tools/kubeasz/hosts')?.content;
   return {
     content,
+    readme: files.find(({ path }) => path === 'README.md')?.content,
     section: (name: string) =>
       content?.split(/^(?=\[)/m).flatMap((part) => {
         const [head, ...lines] = part.split('\n');
@@ -58,9 +61,9 @@ describe('kubeasz', () => {
   });
 
   it('notes what it does not support', () => {
-    const { notes } = kubeaszExportOf(topology().zones(3).stacked(3).kubeVip(vip));
-    expect(notes).toHaveLength(2);
-    expect(notes.join('\n')).toMatch(/all members[^]*does not install kube-vip/);
+    const { notes, readme } = kubeaszExportOf(topology().zones(3).stacked(3).kubeVip(vip));
+    expect(notes).toEqual([expect.stringContaining('all members')]);
+    expect(readme).toContain('does not install kube-vip');
   });
 
   it('uses only IPv4 addresses', () => {

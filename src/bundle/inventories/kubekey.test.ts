@@ -2,11 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { buildBundle } from '../bundle.ts';
+import { designWithInstaller } from '../../testing/generators/arbitrary-installer.ts';
 
 type Part = Readonly<Record<string, unknown>>;
 
 function kubekeyExportOf(builder: TopologyBuilder) {
-  const { files, notes, limits } = buildBundle(builder.build(), { language: 'en' });
+  const design = designWithInstaller('kubekey', builder.build());
+  const { files, notes, limits } = buildBundle(design, { language: 'en' });
   const read = (name: string) => {
     const file = files.find(({ path }) => path === `tools/kubekey/${name}.yaml`);
     return { text: file?.content ?? '', spec: (parse(file?.content ?? '') as { spec: Part }).spec };
@@ -16,6 +18,7 @@ function kubekeyExportOf(builder: TopologyBuilder) {
     hosts: inventory.spec['hosts'] as Readonly<Record<string, Part>>,
     groups: inventory.spec['groups'],
     config: config.spec,
+    readme: files.find(({ path }) => path === 'README.md')?.content,
     endpoint: (config.spec['kubernetes'] as Part)['control_plane_endpoint'],
     text: inventory.text + config.text,
     notes: [...notes, ...limits].flatMap(({ exporter, message }) =>
@@ -89,9 +92,9 @@ describe('kubekey', () => {
       topology().cluster({ apiServerPort: 7443 }).stacked(3).kubeVip(vip),
     );
     expect(other.endpoint).toMatchObject({ kube_vip: { env: { port: '7443' } } });
-    expect(other.notes.join()).not.toContain('IPv6');
+    expect(other.readme).not.toContain('IPv6');
     const six = kubekeyExportOf(topology().stacked(3).kubeVip('fd00::100'));
-    expect(six.notes.join()).toContain('refuses an IPv6 address');
+    expect(six.readme).toContain('refuses an IPv6 address');
     expect(kubekeyExportOf(topology().stacked(3)).endpoint).toEqual({
       host: 'api.example.internal',
       port: 6443,
@@ -99,7 +102,7 @@ describe('kubekey', () => {
     });
     const named = kubekeyExportOf(topology().stacked(3).workers(1).cloudLoadBalancer());
     expect(named.endpoint).toMatchObject({ type: 'local', local: { address: '' } });
-    expect(named.notes.join()).toContain('has no IP address');
+    expect(named.readme).toContain('has no IP address');
   });
 
   it('has the port of the masters, and each family of their addresses', () => {

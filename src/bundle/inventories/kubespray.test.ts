@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { buildBundle } from '../bundle.ts';
+import { designWithInstaller } from '../../testing/generators/arbitrary-installer.ts';
 
 const folder = 'tools/kubespray/inventory';
 
@@ -13,7 +14,8 @@ interface Inventory {
 }
 
 function kubesprayExportOf(builder: TopologyBuilder) {
-  const { files, notes, limits } = buildBundle(builder.build(), { language: 'en' });
+  const design = designWithInstaller('kubespray', builder.build());
+  const { files, notes, limits } = buildBundle(design, { language: 'en' });
   const read = (path: string): unknown =>
     parse(files.find((file) => file.path === `${folder}/${path}`)?.content ?? '');
   const inventory = read('hosts.yaml') as Inventory;
@@ -179,7 +181,6 @@ describe('kubespray', () => {
     expect(notes.map(({ data }) => data ?? {})).toEqual([
       { host: 'master-2' },
       expect.objectContaining({ installer: 'Kubespray' }),
-      { installer: 'Kubespray', name: 'etcd' },
       { member: 'etcd-3' },
       { cluster: 'etcd' },
     ]);

@@ -9,7 +9,7 @@ const texts = localizedTexts({
   intro:
     'The files for installers do not contain everything in this design. Unless you add these points to the installer’s own settings, its cluster differs:',
   steps:
-    'The load balancers, the DNS record, the certificate’s names and the zone labels can need further steps. If the design names the installer, the main `README.md` has these steps.',
+    'The load balancers, the DNS record, the certificate’s names and the zone labels can need further steps. The main `README.md` has these steps.',
 });
 
 /**

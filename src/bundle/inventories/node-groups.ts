@@ -13,7 +13,6 @@ import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import { ignoredDesignParts } from '../../design/site/ignored-settings.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { describeNode } from '../../design/site/node-description.ts';
-import { ownTasks } from '../draft/own-tasks.ts';
 import { ignoredSettingNotes } from '../draft/ignored-settings.ts';
 
 /** A host that an installer sets up. */
@@ -153,9 +152,7 @@ export function inventoryHeading(tool: InventoryId, { index }: ExportContext): s
   const { cluster } = index.topology;
   const said = unsupportedVersionNote(tool, cluster);
   return [
-    cluster.installer === tool
-      ? 'README.md has the steps that install this inventory.'
-      : `For the steps, choose the installer ${tool} in Quorate, export again, and read README.md.`,
+    'README.md has the steps that install this inventory.',
     ...(said === undefined ? [] : [renderMessage(said, 'en')]),
   ];
 }
@@ -187,8 +184,6 @@ export function inventoryLimits(
     ...own,
     unsupportedVersionNote(tool, cluster),
     ...ignoredSettingNotes(tool, context),
-    // The README has a section with the tasks of the design's own installer.
-    ...(cluster.installer === tool ? [] : ownTasks(index, tool)),
     ...index.etcdMembers
       .filter(
         ({ id }) =>

@@ -3,9 +3,14 @@ import { parse } from 'yaml';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { buildBundle } from '../bundle.ts';
+import { designWithInstaller } from '../../testing/generators/arbitrary-installer.ts';
+import type { InstallerId } from '../../design/model/control-plane/installer.ts';
 
-function contentsByPath(design: TopologyBuilder): Map<string, string> {
-  const bundle = buildBundle(design.build(), { language: 'en' });
+function contentsByPath(
+  design: TopologyBuilder,
+  installer: InstallerId = 'kubeadm',
+): Map<string, string> {
+  const bundle = buildBundle(designWithInstaller(installer, design.build()), { language: 'en' });
   return new Map(bundle.files.map(({ path, content }) => [path, content]));
 }
 
@@ -15,7 +20,8 @@ interface Group {
 
 /** Hosts of a group of the Kubespray inventory. */
 function hostsInGroup(design: TopologyBuilder, name: string): string[] {
-  const text = contentsByPath(design).get('tools/kubespray/inventory/hosts.yaml') ?? '';
+  const text =
+    contentsByPath(design, 'kubespray').get('tools/kubespray/inventory/hosts.yaml') ?? '';
   const { all } = parse(text) as { all: { children: Readonly<Record<string, Group>> } };
   return Object.keys(all.children[name]?.hosts ?? {});
 }
@@ -23,19 +29,18 @@ function hostsInGroup(design: TopologyBuilder, name: string): string[] {
 const stacked = topology().zones(3).stacked(3).workers(2).loadBalancers(2).vip('10.0.0.100');
 const external = topology().zones(3).controlPlanes(3).externalEtcd(3).workers(1);
 
-it('says which installer does not know the Kubernetes version', () => {
-  const design = topology().cluster({ kubernetesVersion: '1.37.1' }).stacked(3).build();
+it.each([
+  ['kubeasz', 'tools/kubeasz/hosts'],
+  ['kubespray', 'tools/kubespray/inventory/hosts.yaml'],
+] as const)('says that %s does not know the Kubernetes version', (installer, inventory) => {
+  const design = topology().cluster({ installer, kubernetesVersion: '1.37.1' }).stacked(3).build();
   const { files, limits } = buildBundle(design, { language: 'en' });
   const about = /can install Kubernetes .*, but not 1\.37\.1/;
   const said = files.flatMap(({ path, content }) =>
     path.startsWith('tools/') && about.test(content) ? [path] : [],
   );
-  expect(said).toEqual([
-    'tools/README.md',
-    'tools/kubeasz/hosts',
-    'tools/kubespray/inventory/hosts.yaml',
-  ]);
-  expect(limits.filter(({ message }) => about.test(renderMessage(message, 'en')))).toHaveLength(2);
+  expect(said).toEqual(['tools/README.md', inventory]);
+  expect(limits.filter(({ message }) => about.test(renderMessage(message, 'en')))).toHaveLength(1);
 });
 
 describe('Kubespray inventory', () => {
@@ -53,7 +58,7 @@ describe('Kubespray inventory', () => {
 
 describe('kubeasz hosts', () => {
   it('contain masters and etcd by address', () => {
-    const text = contentsByPath(external).get('tools/kubeasz/hosts') ?? '';
+    const text = contentsByPath(external, 'kubeasz').get('tools/kubeasz/hosts') ?? '';
     expect(text).toMatch(/\[etcd\]\n10\.0\.0\.14/);
     expect(text).toMatch(/\[kube_master\]\n10\.0\.0\.11/);
   });

@@ -7,9 +7,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import { memoizeWeak } from '../../design/model/utils/memoize.ts';
 import { buildBundle } from '../bundle.ts';
 
-const bundleOf = memoizeWeak((document: Topology) =>
-  buildBundle(document, { language: 'en', hasExtras: false }),
-);
+const bundleOf = memoizeWeak((document: Topology) => buildBundle(document, { language: 'en' }));
 
 function fileOf(document: Topology, path: string): string | undefined {
   return bundleOf(document).files.find((file) => file.path === path)?.content;

@@ -1,20 +1,13 @@
 import { toolVersion } from '../../design/model/version.ts';
-import { command, shellComments, hereDocument, script } from '../../format/shell.ts';
+import { shellComments, hereDocument, script } from '../../format/shell.ts';
 import { collectOnHost } from './collect-on-host.ts';
 
 /** The path and first line of the file in which `collect.sh` records what it found on a host. */
 export const hostRecord = { path: 'etc/quorate/collected.txt', title: '# Collected by Quorate.' };
 
-const promises = [
-  'Copies static pods, units, and the configs of HAProxy, NGINX and keepalived with their includes ' +
-    'and check scripts, and the “server” line of kubelet.conf. Asks for the nodes, the ConfigMap of kubeadm and the members of etcd.',
-  'Changes nothing on the hosts, and copies no key, kubeconfig or notify script. Replaces passwords and ' +
-    'tokens at known keys. Check scripts can contain others, so it names them at the end.',
-];
-
 const shellTemplateLines = (text: string): string[] => text.replaceAll('@{', '${').split('\n');
 
-/** Returns the standalone `collect.sh`, which takes ssh logins (`USER@HOST`) as arguments. */
+/** Returns `collect.sh`, which takes ssh logins (`USER@HOST`) as arguments. */
 export function standaloneCollectScript(): string {
   return script(
     [
@@ -22,28 +15,13 @@ export function standaloneCollectScript(): string {
       'sh collect.sh [-p PORT] [-J JUMP_HOST] [-i KEY] FOLDER USER@HOST...',
       'Name every master, worker, etcd member and load balancer. A user other than root needs sudo without ' +
         'a password. “local” stands for this computer.',
-      ...promises,
+      'Copies static pods, units, and the configs of HAProxy, NGINX and keepalived with their includes ' +
+        'and check scripts, and the “server” line of kubelet.conf. Asks for the nodes, the ConfigMap of kubeadm and the members of etcd.',
+      'Changes nothing on the hosts, and copies no key, kubeconfig or notify script. Replaces passwords and ' +
+        'tokens at known keys. Check scripts can contain others, so it names them at the end.',
       'Then drop FOLDER on the page of Quorate, or run: quorate import FOLDER',
     ],
     [...shellTemplateLines(withLogins), ...collectorShellFunctions(), 'collect_all "$@"'],
-  );
-}
-
-/** `tools/collect.sh` of a bundle, which logs in through the script `on`. */
-export function bundledCollectScript(header: string, hosts: readonly string[]): string {
-  return script(
-    [
-      header,
-      'collect.sh [FOLDER [HOST...]]: collects from all hosts of the design into FOLDER, or into “running”.',
-      ...promises,
-      'Then compare the hosts with the design: quorate diff topology.json running',
-    ],
-    [
-      ...shellTemplateLines(throughOn),
-      `[ $# -gt 0 ] || ${command('set', '--', ...hosts)}`,
-      ...collectorShellFunctions(),
-      'collect_all "$@"',
-    ],
   );
 }
 
@@ -75,11 +53,6 @@ reach() {
         @{key:+-i "$key"} "$1" "sh -c '$as_root'"
 }
 name_of() { printf %s "@{2:-@{1#*@}}"; }`;
-
-const throughOn = String.raw`folder=@{1:-running}
-[ $# = 0 ] || shift
-reach() { "$(dirname -- "$0")/../on" "$1"; }
-name_of() { case $1 in *[!0-9.]*) printf %s "$1" ;; *) printf %s "@{2:-$1}" ;; esac; }`;
 
 function collectorShellFunctions(): string[] {
   return [

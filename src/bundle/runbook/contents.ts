@@ -37,12 +37,5 @@ export const bundleContents: readonly (readonly [path: string, about: Localized]
       en: 'Package installation, zone labels, the spread of CoreDNS, Prometheus alert rules, and /etc/hosts lines for admin machines',
     },
   ],
-  ...['kubespray', 'kubekey', 'kubeasz'].map(
-    (name) =>
-      [
-        `tools/${name}/`,
-        { en: 'The same design for this installer. setup.sh does not use it' },
-      ] as const,
-  ),
   ['topology.json', { en: 'The design. Open it in Quorate to change it' }],
 ];

@@ -6,7 +6,6 @@ function fakeBundle(hash: string, files: Readonly<Record<string, string>>, mode 
   return {
     hash,
     installer: 'kubeadm',
-    isAlsoForKubeadm: false,
     notes: [],
     absent: [],
     limits: [],

@@ -31,7 +31,6 @@ describe.each(endings)(
           const { files } = runToEnd(
             buildDesignBundleInSteps(design().cluster({ installer }).build(), language, {
               download,
-              hasExtras: download === 'installer',
             }),
           );
           const readme = files.find(({ path }) => path === 'README.md')?.content;

@@ -33,38 +33,53 @@ it('takes an empty quota as etcd’s default', async () => {
   expect(readFileSync('q.json', 'utf8')).toContain('"quotaBackendBytes": 0');
 });
 
-it.each(['', ' --config-files', ' --no-extras'])(
-  'notes that an export%s is out of date, with a command that renews it',
-  async (flag) => {
-    const folder = `stale${flag.trim()}`;
-    await runCli(`export stacked-3-zones${flag} -o ${folder}`);
+it.each(['stale', 'stale.zip'])(
+  'fails for the export %s while it is out of date, with a command that renews it',
+  async (output) => {
+    await runCli(`export stacked-3-zones --install-scripts -o ${output}`);
     await runCli(
       'edit stacked-3-zones --set etcd-cluster.backupTarget=/mnt/etcd -o s.json --force',
     );
-    const { status, out } = await runCli(`diff s.json ${folder}`);
-    const command = `export s.json${flag} -o ${folder}`;
-    expect(status).toBe(0);
-    expect(out).toMatch(/out of date.*\/mnt\/etcd/);
+    const { status, out } = await runCli(`diff s.json ${output}`);
+    const command = `export s.json -o ${output}`;
+    expect(status).toBe(1);
+    expect(out).toMatch(/\/mnt\/etcd[^]*\n1 changed\n.*out of date/);
     expect(out).toContain(`quorate ${command}\n`);
-    expect((await runCli(`diff s.json ${folder}/topology.json`)).status).toBe(1);
+    expect(JSON.parse((await runCli(`diff s.json ${output} --format json`)).out)).toMatchObject({
+      same: false,
+      counts: { changed: 1 },
+    });
     await runCli(command);
-    expect((await runCli(`diff s.json ${folder}`)).out).not.toContain('out of date');
-    expect((await runCli(`diff s.json ${folder}/topology.json`)).status).toBe(0);
+    expect((await runCli(`diff s.json ${output}`)).status).toBe(0);
   },
 );
 
-it('does not call an export out of date for a position, or if it cannot read its design', async () => {
-  await runCli('export stacked-3-zones -o moved');
+it('fails for an export whose own topology.json was edited', async () => {
+  await runCli('export stacked-3-zones -o inside');
+  await runCli('edit inside/topology.json --set etcd-cluster.backupTarget=/mnt/etcd');
+  const { status, out } = await runCli('diff inside/topology.json inside');
+  expect(status).toBe(1);
+  expect(out).not.toContain('No differences');
+  await runCli('export inside/topology.json -o inside');
+  expect((await runCli('diff inside/topology.json inside')).status).toBe(0);
+  await runCli('edit inside/topology.json --set etcd-cluster.backupTarget=/mnt/other');
+  expect((await runCli('diff inside/topology.json inside')).status).toBe(1);
+});
+
+it('does not call an export out of date for a position or a format, or if it cannot read its design', async () => {
+  for (const output of ['moved', 'moved.zip']) await runCli(`export stacked-3-zones -o ${output}`);
   const design = JSON.parse(readFileSync('moved/topology.json', 'utf8'));
+  writeFileSync('moved/topology.json', JSON.stringify(design));
   writeFileSync(
     'm.json',
     JSON.stringify({ ...design, layout: { [design.hosts[0].id]: { x: 1, y: 2 } } }),
   );
-  expect((await runCli('diff m.json moved')).out).not.toContain('topology.json');
+  for (const output of ['moved', 'moved.zip'])
+    expect((await runCli(`diff m.json ${output}`)).status).toBe(0);
   writeFileSync('moved/topology.json', '<<<<<<< HEAD\n');
   expect(await runCli('diff m.json moved')).toMatchObject({
-    status: 0,
-    out: expect.stringContaining('cannot tell whether this export is up to date'),
+    status: 2,
+    err: expect.stringContaining('cannot tell whether this export is up to date'),
   });
 });
 

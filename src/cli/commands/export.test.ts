@@ -1,11 +1,20 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { writeDocument } from '../../design/persistence/write-document.ts';
+import { bankDesign } from '../../testing/designs/bank-design.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
 
 it('names the exported folders of removed hosts, and keeps them', async () => {
-  expect((await runCli('export stacked-3-zones -o out')).err).not.toContain('earlier export');
+  expect((await runCli('export stacked-3-zones -o out --install-scripts')).err).not.toContain(
+    'earlier export',
+  );
   mkdirSync('out/hosts/mine');
   writeFileSync('out/hosts/mine/install.sh', 'echo mine\n');
   const { status, err } = await runCli('export lb-on-masters -o out');
@@ -16,44 +25,128 @@ it('names the exported folders of removed hosts, and keeps them', async () => {
 });
 
 it('names the script that would still install with kubeadm', async () => {
-  await runCli('export single-master -o both');
+  await runCli('export single-master -o both --install-scripts');
   await runCli('new --template single-master --set cluster.installer=k3s -o k3s.json');
   expect((await runCli('export k3s.json -o both')).err).toMatch(/earlier export.*setup\.sh/);
 });
 
 it('names the installer that an export of the config files leaves behind', async () => {
-  await runCli('export single-master -o mixed');
+  await runCli('export single-master -o mixed --install-scripts');
   const { err } = await runCli('export single-master -o mixed --config-files');
   expect(err).toMatch(/earlier export.*setup\.sh.*runner.*tools\/packages\.sh.*pki\/out/);
   expect(err).toContain('hosts/master-1/etc/kubernetes/kubeadm/init.sh');
 });
 
-it.each([
-  [
-    'kubeadm',
-    ['setup.sh'],
-    ['tools/kubespray', 'tools/kubekey', 'tools/kubeasz', 'tools/README.md'],
-  ],
-  ['kubespray', ['tools/kubespray', 'hosts/lb-1'], ['setup.sh', 'tools/kubekey', 'hosts/master-1']],
-  ['k3s', ['hosts/master-1'], []],
-])('writes only the files for %s with --no-extras', async (installer, needed, others) => {
+/** Runs `export`, and returns the paths that it wrote. */
+async function exportedPaths(line: string): Promise<string[]> {
+  const { status, out } = await runCli(`export ${line} --format json`);
+  expect(status).toBe(0);
+  return JSON.parse(out).files;
+}
+
+const lastLines = (text: string, count: number): string[] =>
+  text.trimEnd().split('\n').slice(-count);
+
+async function designFor(installer: string): Promise<string> {
+  const file = `for-${installer}.json`;
   await runCli(
-    `new --template stacked-3-zones --set cluster.installer=${installer} -o for-${installer}.json`,
+    `new --template stacked-3-zones --set cluster.installer=${installer} -o ${file} --force`,
   );
-  const all = [...needed, ...others, 'tools/collect.sh'];
-  const written = async (folder: string, flag = ''): Promise<string[]> => {
-    await runCli(`export for-${installer}.json -o ${folder}${flag}`);
-    return all.filter((path) => existsSync(`${folder}/${path}`));
-  };
-  expect(await written(`all-${installer}`)).toEqual(all);
-  expect(await written(`only-${installer}`, ' --no-extras')).toEqual(needed);
+  return file;
+}
+
+it.each([
+  ['kubeadm', ['setup.sh', 'RUNBOOK.md', 'hosts/master-1/']],
+  ['kubespray', ['tools/kubespray/']],
+  ['kubekey', ['tools/kubekey/']],
+  ['kubeasz', ['tools/kubeasz/']],
+  ['k3s', ['hosts/master-1/']],
+])('writes only the files of %s', async (installer, own) => {
+  const tools = ['kubespray/', 'kubekey/', 'kubeasz/', 'collect.sh'].map((each) => `tools/${each}`);
+  const all = ['setup.sh', 'RUNBOOK.md', 'hosts/master-1/', ...tools];
+  await runCli(`export ${await designFor(installer)} -o ${installer}.zip --install-scripts`);
+  const paths = Object.keys(unzipSync(readFileSync(`${installer}.zip`)));
+  expect(all.filter((start) => paths.some((each) => each.startsWith(start)))).toEqual(own);
 });
 
-it('writes the configs without the installer with --config-files, also over an older export', async () => {
-  await runCli('export stacked-3-zones -o configs --config-files');
-  await runCli('new --template stacked-3-zones --set cluster.clusterName=next -o next.json');
-  expect((await runCli('export next.json -o configs --config-files')).status).toBe(0);
-  const wanted = ['inventory.yaml', 'hosts/lb-1/etc/keepalived/chk_lb.sh', 'tools/spread-dns.sh'];
-  const others = ['setup.sh', 'on', 'hosts/lb-1/install.sh', 'tools/collect.sh'];
-  expect([...wanted, ...others].filter((path) => existsSync(`configs/${path}`))).toEqual(wanted);
+it.each(['kind', 'kind.zip'])(
+  'writes Config files to %s, and then keeps the kind unless a flag names the other',
+  async (output) => {
+    const marks = async (flag = ''): Promise<string[]> =>
+      (await exportedPaths(`single-master -o ${output} ${flag}`)).filter((each) =>
+        ['OPERATIONS.md', 'setup.sh'].includes(each),
+      );
+    expect(await marks()).toEqual(['OPERATIONS.md']);
+    expect(await marks()).toEqual(['OPERATIONS.md']);
+    expect(await marks('--install-scripts')).toEqual(['setup.sh']);
+    expect(await marks()).toEqual(['setup.sh']);
+    expect(await marks('--force')).toEqual(['setup.sh']);
+    expect(await marks('--config-files')).toEqual(['OPERATIONS.md']);
+    expect(await marks()).toEqual(['OPERATIONS.md']);
+  },
+);
+
+it('keeps the kind of a folder and a zip without a checksum list', async () => {
+  const old = path.resolve(
+    import.meta.dirname,
+    '../../../e2e/released/b786303/stacked-3-zones.zip',
+  );
+  writeFileSync('old.zip', readFileSync(old));
+  expect(await exportedPaths('stacked-3-zones -o old.zip')).toContain('setup.sh');
+  await runCli('export stacked-3-zones -o unlisted --install-scripts');
+  rmSync('unlisted/quorate-checksums.txt');
+  expect(await exportedPaths('stacked-3-zones -o unlisted')).toContain('setup.sh');
+});
+
+it('takes neither your own files nor the only download of a design for Install scripts', async () => {
+  mkdirSync('own');
+  for (const name of ['setup.sh', 'inventory.txt']) writeFileSync(`own/${name}`, 'mine\n');
+  await runCli(`export ${await designFor('kubespray')} -o switched`);
+  for (const folder of ['own', 'switched'])
+    expect(await exportedPaths(`stacked-3-zones -o ${folder}`)).toContain('OPERATIONS.md');
+});
+
+it('refuses both flags, and notes a flag without an effect', async () => {
+  expect(
+    await runCli('export single-master -o two --config-files --install-scripts'),
+  ).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('two different downloads'),
+  });
+  expect(existsSync('two')).toBe(false);
+  const line = `export ${await designFor('kubespray')} -o one`;
+  for (const flag of ['--config-files', '--install-scripts'])
+    expect((await runCli(`${line} ${flag}`)).err).toContain(`${flag} has no effect`);
+  expect((await runCli(line)).err).not.toMatch(/no effect|Config files|Install scripts/);
+});
+
+it('ends with what to read or run next', async () => {
+  writeFileSync('ready.json', writeDocument(bankDesign()));
+  const last = async (line: string) => lastLines((await runCli(`export ${line}`)).err, 1)[0];
+  expect(await last('ready.json -o next')).toBe('Next, follow README.md in next.');
+  expect(await last('ready.json -o run --install-scripts')).toMatch(
+    /README\.md in run.*sh setup\.sh/,
+  );
+  expect(await last('ready.json -o run.zip --install-scripts')).toMatch(
+    /unpack run\.zip.*sh setup\.sh/,
+  );
+  expect(await last('stacked-3-zones -o draft --install-scripts')).toMatch(/enter the real values/);
+});
+
+it('writes the files of a design with an error, but exits with 1 and ends with the reason', async () => {
+  await runCli('new --template stacked-3-zones --set master-2.addresses=10.0.0.999 -o wrong.json');
+  const { status, err } = await runCli('export wrong.json -o wrong');
+  expect([status, existsSync('wrong/README.md')]).toEqual([1, true]);
+  expect(lastLines(err, 3)).toEqual([
+    'Do not install these files. The design has 1 error:',
+    expect.stringContaining('10.0.0.999'),
+    'Next, correct or waive this error, and export again.',
+  ]);
+});
+
+it('exits with 0 for a red verdict without an error', async () => {
+  const red = topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+  expect(judge(indexTopology(red)).colour).toBe('red');
+  writeFileSync('red.json', writeDocument(red));
+  expect((await runCli('export red.json -o red')).status).toBe(0);
 });

@@ -43,6 +43,6 @@ it('names the data folder of an imported external etcd in the runbook', async ()
   writeFileSync('etcd/haproxy.cfg', haproxy);
   await runCli('import etcd -o etcd.json');
   await runCli('edit etcd.json --set cluster.kubernetesVersion=1.35.4');
-  await runCli('export etcd.json -o out');
+  await runCli('export etcd.json -o out --install-scripts');
   expect(readFileSync('out/RUNBOOK.md', 'utf8')).toContain('its data in `/data/etcd`');
 });

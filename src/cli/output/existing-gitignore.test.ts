@@ -10,16 +10,16 @@ beforeEach(() => {
 });
 
 const keys = '/pki/out/\n/hosts/*/etc/etcd/pki/\n/hosts/*/etc/kubernetes/pki/\n';
-const [stacked, external] = ['single-master', 'external-etcd'];
+const [stacked, external] = ['single-master', 'external-5-5-3-zones'];
 
 async function exportOver(existing: string, line: string) {
   writeFileSync('out/.gitignore', existing);
-  const { status, err } = await runCli(`export ${line} --config-files -o out`);
+  const { status, err } = await runCli(`export ${line} -o out`);
   const notes = err.split('\n').filter((each) => each.includes('.gitignore'));
   return { status, notes, text: readFileSync('out/.gitignore', 'utf8') };
 }
 
-it.each([stacked, `${stacked} --config-files`, external])(
+it.each([stacked, `${stacked} --install-scripts`, external])(
   'makes git ignore the secrets in an export of %s',
   async (line) => {
     await runCli(`export ${line} -o out`);

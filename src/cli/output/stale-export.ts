@@ -1,58 +1,70 @@
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { operationsPage } from '../../bundle/config-files/operations-page.ts';
-import { withoutPasswords } from '../../bundle/documents/topology-json.ts';
-import { checksumListPath, parseChecksumList } from '../../bundle/zip/checksum-list.ts';
-import { describeDiff } from '../../design/diff/describe-diff.ts';
-import { diffTopologies } from '../../design/diff/diff-topologies.ts';
-import { installerOf } from '../../design/model/control-plane/installer.ts';
+import { join, relative, sep } from 'node:path';
+import { checksumOfText } from '../../bundle/zip/checksum-list.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { withDefaultVersions } from '../../design/model/provenance/default-versions.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { joinWithSemicolons } from '../../report/blocks/inline.ts';
-import { oneLineChangeText } from '../../report/diff-report.ts';
+import { toolVersion } from '../../design/model/version.ts';
+import {
+  shortHashOfDesignText,
+  shortTopologyHash,
+} from '../../design/persistence/topology-hash.ts';
+import { writeDocument } from '../../design/persistence/write-document.ts';
+import { filesBelow, isFolder } from '../input/files-below.ts';
+import type { ExistingExport } from '../input/read-export.ts';
 import { pastablePath, quoteIfSpaced } from '../shell-path.ts';
-import { designInBytes } from './replace-rules.ts';
 
 const texts = localizedTexts({
   stale:
-    'This export is out of date, because {file} differs from the design: {changes}. Export again: {command}',
-  more: '{count} more',
-  unread: '{file} is not a valid design, so Quorate cannot tell whether this export is up to date.',
+    '{output} is out of date, because it was exported from another version of the design. Export again: {command}',
 });
 
-const mostNamed = 3;
-
-/**
- * Says if `folder` is an export of another state of `design`. The configs do not show every setting,
- * but the export's `topology.json` does. Positions on the canvas do not count.
- * @param source the design's name on the command line
- */
-export async function staleExportNotes(
-  design: Topology,
-  source: string,
-  folder: string,
-): Promise<Message[]> {
-  const file = join(folder, 'topology.json');
-  const read = (path: string) => readFile(path).catch(() => undefined);
-  const [list, bytes] = await Promise.all([read(join(folder, checksumListPath)), read(file)]);
-  if (list === undefined || bytes === undefined) return [];
-  const exported = designInBytes(bytes);
-  if (exported === undefined) return [message(texts.unread, { file })];
-  const own = withoutPasswords(design, exported);
-  const all = describeDiff(diffTopologies(exported, own), exported, own).map(oneLineChangeText);
-  if (all.length === 0) return [];
-  const count = all.length - mostNamed;
-  const named = count > 0 ? [...all.slice(0, mostNamed), message(texts.more, { count })] : all;
-  const [from, to] = [pastablePath(source, 'DESIGN'), pastablePath(folder, 'FOLDER')].map(
+/** Says that the export `output` is out of date, with the command that renews it from `source`. */
+export function staleExportNote(source: string, output: string): Message {
+  const [from, to] = [pastablePath(source, 'DESIGN'), pastablePath(output, 'EXPORT')].map(
     quoteIfSpaced,
   );
-  const flag = downloadFlag(parseChecksumList(list.toString()), exported);
-  const command = `quorate export ${from}${flag} -o ${to}`;
-  return [message(texts.stale, { file, changes: joinWithSemicolons(named), command })];
+  return message(texts.stale, { output, command: `quorate export ${from} -o ${to}` });
 }
 
-/** The flag with which `export` writes the same download as the one that has the `listed` files. */
-function downloadFlag(listed: ReadonlyMap<string, string>, { cluster }: Topology): string {
-  if (listed.has(operationsPage)) return ' --config-files';
-  return listed.has('tools/collect.sh') || installerOf(cluster).isSealed ? '' : ' --no-extras';
+/**
+ * Whether the files of an export were written for its `topology.json`, or for `design`. False if
+ * somebody has edited that file since, so that it can equal the design while the configs do not.
+ */
+export function isWrittenForItsDesign(
+  { header = '', checksums, designText, design: exported }: ExistingExport,
+  design: Topology,
+): boolean {
+  const listed = checksums.get('topology.json');
+  // Prefers the list, because the hash leaves out notes. A formatter may have rewritten the file.
+  if (listed !== undefined)
+    return [designText, writeDocument(exported ?? design)].map(checksumOfText).includes(listed);
+  const hashes = [
+    shortHashOfDesignText(designText),
+    shortTopologyHash(withDefaultVersions(design)),
+  ];
+  return hashes.some((hash) => hash !== undefined && header.includes(hash));
+}
+
+/** Whether this version of Quorate wrote the export. Another can write other configs for a design. */
+export function isFromThisVersion({ header = '' }: ExistingExport): boolean {
+  return header.includes(`Quorate ${toolVersion} `);
+}
+
+/** Whether `hosts/` in `folder` has exactly the files that the export has listed, all unedited. */
+export async function hasUneditedHostFiles(
+  folder: string,
+  { checksums }: ExistingExport,
+): Promise<boolean> {
+  const hosts = join(folder, 'hosts');
+  if (await isFolder(hosts)) {
+    for await (const file of filesBelow(hosts))
+      if (!checksums.has(relative(folder, file).replaceAll(sep, '/'))) return false;
+  }
+  for (const [path, checksum] of checksums) {
+    if (!path.startsWith('hosts/')) continue;
+    const text = await readFile(join(folder, path), 'utf8').catch(() => '');
+    if (checksumOfText(text) !== checksum) return false;
+  }
+  return true;
 }

@@ -22,22 +22,27 @@ const ofKubeadm = { imageRegistry, ...flags, apiServerOptions: [], controllerMan
 
 it.each([
   ['kubeadm', /kubeadm\/init\.yaml$/, ofKubeadm],
-  ['kubespray, for all hosts', /all\/all\.yml$/, proxy],
-  ['containerd', /http-proxy\.env$/, { httpProxy: proxy.httpProxy }],
-])('reads the settings of the installation from the files for %s', async (_name, path, found) => {
-  const design = topology()
-    .cluster({ ...settings, ...flags })
-    .stacked(3)
-    .build();
-  const file = buildBundle(design, { language: 'en' }).files.find((each) => path.test(each.path));
-  expect(await importClusterSettings(file?.path ?? '', file?.content ?? '')).toMatchObject(found);
-});
+  ['kubespray', /all\/all\.yml$/, proxy],
+  ['kubeadm', /http-proxy\.env$/, { httpProxy: proxy.httpProxy }],
+] as const)(
+  'reads the settings of the installation from the file for %s at %s',
+  async (installer, path, found) => {
+    const design = topology()
+      .cluster({ ...settings, ...flags, installer })
+      .stacked(3)
+      .build();
+    const file = buildBundle(design, { language: 'en' }).files.find((each) => path.test(each.path));
+    expect(await importClusterSettings(file?.path ?? '', file?.content ?? '')).toMatchObject(found);
+  },
+);
 
 it.each([
   ['kubespray', /k8s-cluster\.yml$/, 'kube_image_repo'],
   ['kubekey', /kubekey\/config\.yaml$/, 'image_repository'],
-])('reads the image registry of %s', async (_name, path, key) => {
-  const { files } = buildBundle(topology().stacked(3).build(), { language: 'en' });
+] as const)('reads the image registry of %s', async (installer, path, key) => {
+  const { files } = buildBundle(topology().cluster({ installer }).stacked(3).build(), {
+    language: 'en',
+  });
   const file = files.find((each) => path.test(each.path));
   const lines = (file?.content ?? '').split('\n').flatMap((line) => {
     const [indent = '', rest] = line.split('kube_version:');
@@ -57,9 +62,9 @@ it.each([
     { ...login, sshJumpHost: 'CORP\\me@bastion:2200' },
   ],
   ['kubekey', /kubekey\/inventory\.yaml$/, login],
-])('reads the login from the inventory for %s', async (_name, path, found) => {
+] as const)('reads the login from the inventory for %s', async (installer, path, found) => {
   const design = topology()
-    .cluster({ ...login, sshJumpHost: 'CORP\\me@bastion:2200' })
+    .cluster({ ...login, installer, sshJumpHost: 'CORP\\me@bastion:2200' })
     .stacked(3)
     .build();
   const file = buildBundle(design, { language: 'en' }).files.find((each) => path.test(each.path));

@@ -10,6 +10,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import type { Fact } from './facts.ts';
 import { importConfigs, isConfig } from './read-configs.ts';
 import { configReaders } from './registry.ts';
+import { designWithInstaller } from '../../testing/generators/arbitrary-installer.ts';
 
 /** Valid designs whose hosts have addresses and whose clusters have unusual settings. */
 const addressed: fc.Arbitrary<Topology> = fc
@@ -100,6 +101,7 @@ function placementOf({ hosts, components, etcdClusters, endpoints, links }: Topo
   };
 }
 
+const inventoryIds = ['kubespray', 'kubekey', 'kubeasz'] as const;
 const node = ['control-plane', 'worker'];
 
 describe('exported files give the same design when imported', () => {
@@ -112,7 +114,6 @@ describe('exported files give the same design when imported', () => {
     ] as const;
     fc.assert(
       fc.property(addressed, (design) => {
-        const bundle = buildBundle(design, { language: 'en' });
         const { cluster } = design;
         const placement = design.etcdClusters[0]?.placement;
         const all = {
@@ -123,6 +124,7 @@ describe('exported files give the same design when imported', () => {
           placements: placement === undefined ? [] : [placement],
         };
         for (const [tool, path, ...untold] of tools) {
+          const bundle = buildBundle(designWithInstaller(tool, design), { language: 'en' });
           const facts = readFactsFromBundle(bundle, path);
           // Ignores the etcd role in kubeadm's files: they list only external members, and kubeadm
           // creates stacked ones itself.
@@ -217,7 +219,8 @@ describe('exported files give the same design when imported', () => {
   it('and no script, document or diagram is treated as a config', () => {
     const stacked = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
     const external = topology().controlPlanes(3).externalEtcd(3).cloudLoadBalancer().build();
-    const files = [stacked, external].flatMap(
+    const others = inventoryIds.map((id) => designWithInstaller(id, stacked));
+    const files = [stacked, external, ...others].flatMap(
       (design) => buildBundle(design, { language: 'en' }).files,
     );
     const taken = files
@@ -248,30 +251,31 @@ describe('exported files give the same design when imported', () => {
   });
 });
 
-it('takes the settings of load balancers from their own files, not from inventories', async () => {
-  const { files } = buildBundle(topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build(), {
-    language: 'en',
-  });
-  const read = async (path: RegExp) => {
-    const given = files.map(({ path: file, content: text }) => ({ file, text }));
-    const { result } = await importConfigs(
-      given.filter((each) => path.test(each.file) && isConfig(each)),
-    );
-    if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
-    const { components, endpoints } = result.design.topology;
-    return [
-      ...endpoints.map((each) => ({
-        ...each,
-        id: '',
-        members: each.kind === 'vip' && each.members.length,
-      })),
-      ...components
-        .filter(({ kind }) => kind === 'load-balancer')
-        .map((each) => ({ ...each, id: '', host: '' })),
-    ];
-  };
-  const own = await read(/^hosts\//);
-  expect(own).toHaveLength(3);
-  expect(await read(/./)).toEqual(own);
-  expect(await read(/^hosts\/|kubeasz/)).toEqual(own);
-});
+it.each(inventoryIds)(
+  'takes the settings of load balancers from their own files, not from those for %s',
+  async (id) => {
+    const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+    const { files } = buildBundle(designWithInstaller(id, design), { language: 'en' });
+    const read = async (path: RegExp) => {
+      const given = files.map(({ path: file, content: text }) => ({ file, text }));
+      const { result } = await importConfigs(
+        given.filter((each) => path.test(each.file) && isConfig(each)),
+      );
+      if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
+      const { components, endpoints } = result.design.topology;
+      return [
+        ...endpoints.map((each) => ({
+          ...each,
+          id: '',
+          members: each.kind === 'vip' && each.members.length,
+        })),
+        ...components
+          .filter(({ kind }) => kind === 'load-balancer')
+          .map((each) => ({ ...each, id: '', host: '' })),
+      ];
+    };
+    const own = await read(/^hosts\//);
+    expect(own).toHaveLength(3);
+    expect(await read(/./)).toEqual(own);
+  },
+);

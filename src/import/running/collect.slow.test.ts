@@ -54,7 +54,7 @@ async function compareWithDesign(design: Topology, files: readonly GivenConfig[]
   return { differences, open, removed: removed.length };
 }
 
-describe('collect.sh without a design', () => {
+describe('collect.sh', () => {
   it('brings includes, scripts and names, through a jump host and with sudo', async () => {
     writeHandMadeBalancer(1, 'opensesame1');
     writeHandMadeBalancer(2, 'opensesame2');
@@ -211,11 +211,11 @@ http-check send hdr Authorization "Bearer ${secret}"`,
   });
 });
 
-describe('collect.sh of a bundle, and the comparison', () => {
+describe('collect.sh on installed hosts, and the comparison', () => {
   const design = withAddressesByName(
     topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build(),
   );
-  const collect = (): Collected => hosts.runAndCollect('tools/collect.sh');
+  const collect = (): Collected => hosts.collect();
 
   it('see a flag that one master has lost, and static pods that are gone', async () => {
     const bank = bankDesign();
@@ -274,7 +274,7 @@ describe('collect.sh of a bundle, and the comparison', () => {
       open: expect.arrayContaining([
         'collect.sh got no answer to “kubectl get nodes” on master-1.',
         'master-2: No file of kube-apiserver was read.',
-        'collect.sh did not reach master-3, so the files of this host are missing.',
+        `collect.sh did not reach ${third}, so the files of this host are missing.`,
       ]),
       removed: 0,
     });

@@ -79,7 +79,7 @@ async function collectDriftLines(
   design: Topology,
   ...only: string[]
 ): Promise<string[]> {
-  const { status, output, files } = hosts.runAndCollect('tools/collect.sh', 'running', ...only);
+  const { status, output, files } = hosts.collect(...only);
   expect([
     status,
     output
@@ -128,7 +128,7 @@ it('is silent after an installation, and names each change by hand', async () =>
             expect.stringMatching(wanted),
           ]);
           hosts.addToHost(address, { [file]: before }, ...(process === undefined ? [] : [process]));
-          hosts.runAndCollect('tools/collect.sh', 'running', name);
+          hosts.collect(name);
         }
       } finally {
         hosts.cleanUp();

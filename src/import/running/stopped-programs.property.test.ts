@@ -67,7 +67,7 @@ it.each([
   const hosts = new FolderHosts();
   onTestFinished(() => hosts.cleanUp());
   hosts.install(index.topology);
-  const sound = hosts.runAndCollect('tools/collect.sh').files;
+  const sound = hosts.collect().files;
   const imported = async (files: typeof sound) => summarizeImport(await importConfigs(files));
   const before = await imported(sound);
   expect(judge(indexTopology(before.topology))).toMatchObject({

@@ -144,8 +144,6 @@ interface SessionData {
   readonly dimsUnrelated: boolean;
   /** Whether the list of elements to add at the pointer is open. */
   readonly quickAdd: boolean;
-  /** Whether the zip also has `collect.sh` and the files for other installers. */
-  readonly zipHasExtras: boolean;
   /** Null if none is running. */
   readonly task: LongTask | null;
   readonly notices: readonly Notice[];
@@ -223,7 +221,6 @@ export function createSessionStore(): SessionStore {
     mode: editing,
     dimsUnrelated: false,
     quickAdd: false,
-    zipHasExtras: false,
     task: null,
     notices: [],
     saveState: 'saved',

@@ -41,6 +41,7 @@ export interface Collected {
 export class FolderHosts {
   readonly folder = fs.mkdtempSync(path.join(tmpdir(), 'quorate-hosts-'));
   #processes = 0;
+  #installed: readonly SiteHost[] = [];
 
   constructor() {
     for (const [name, text] of Object.entries(programs)) {
@@ -107,6 +108,14 @@ export class FolderHosts {
     return { status, output: stdout + stderr, files };
   }
 
+  /** Runs `collect.sh` for the installed hosts with these names, by default for all. */
+  collect(...names: string[]): Collected {
+    const logins = this.#installed
+      .filter(({ name }) => names.length === 0 || names.includes(name))
+      .map(({ name, address = name }) => `root@${address}`);
+    return this.runAndCollect('collect.sh', 'running', ...logins);
+  }
+
   /**
    * Creates fake hosts with the files and processes that installing the design's bundle would give
    * them.
@@ -115,8 +124,7 @@ export class FolderHosts {
     const complete = completeDesign(design);
     const site = buildSite(complete.index);
     const { files } = buildBundle(design, { language: 'en', complete });
-    for (const file of files)
-      if (!file.path.startsWith('hosts/')) this.write(file.path, file.content);
+    this.#installed = site.hosts;
     for (const at of site.hosts) {
       const own = files.flatMap(({ path: file, content }) =>
         file.startsWith(`${at.folder}/etc/`) ? [[file.slice(at.folder.length), content]] : [],

@@ -1,6 +1,7 @@
 import {
   BookmarkPlus,
   FileInput,
+  FileTerminal,
   FilePlus2,
   FolderInput,
   FolderOpen,
@@ -13,7 +14,7 @@ import {
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { message } from '../../../design/model/message.ts';
 import { pickFiles } from '../../platform/disk/file-pickers.ts';
-import { chooseFiles, chooseFolder } from '../../platform/browser/files.ts';
+import { chooseFiles, chooseFolder, saveFile } from '../../platform/browser/files.ts';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import { now, type ShownComparison } from '../../store/comparison.ts';
@@ -46,6 +47,7 @@ export const designActions = ({ disk }: Services) =>
       icon: FileInput,
       run: opensDialog('import'),
     },
+    'download-collect-script': { icon: FileTerminal, run: downloadCollectScript },
     // Saves the design to its file. Downloads it if the browser cannot write to files.
     'save-file': {
       icon: Save,
@@ -116,4 +118,10 @@ async function openFile(workspace: Workspace): Promise<void> {
   const files = picked === undefined ? await chooseFiles() : [...picked.keys()];
   const { openFiles } = await import('../opening/open-files.ts');
   await openFiles(workspace, files, picked);
+}
+
+async function downloadCollectScript(): Promise<void> {
+  const { standaloneCollectScript } =
+    await import('../../../bundle/operator-tools/collect-script.ts');
+  saveFile('collect.sh', standaloneCollectScript(), 'text/x-shellscript');
 }

@@ -87,10 +87,10 @@ function downloadBundle(
   { document, session, preferences }: Workspace,
   versions: VersionStorage,
 ): Promise<void> {
-  const { language, notify, set, zipHasExtras } = session.getState();
+  const { language, notify, set } = session.getState();
   const { download } = preferences.getState();
   const { topology, designId } = document.getState();
-  const input = { topology, language, hasExtras: zipHasExtras, download };
+  const input = { topology, language, download };
   return runTaskWithProgress(session, texts.writing, async (signal, onProgress) => {
     try {
       const { zip, ending } = await runJob('bundleZip', input, { signal, onProgress });

@@ -29,7 +29,6 @@ it('begins a host with its main config, and shows that one until another is chos
     'install.sh',
   ]);
   expect(pathToShow(bundle, 'hosts/gone/install.sh')).toBe('hosts/lb-1/etc/haproxy/haproxy.cfg');
-  expect(pathToShow({ ...bundle, isAlsoForKubeadm: true }, null)).toBe('README.md');
   expect(pathToShow(bundle, 'README.md')).toBe('README.md');
 });
 

@@ -10,9 +10,7 @@ import { baseName, fileGroups, hostFolderIn } from './file-groups.ts';
 import { SegmentedControl } from '../../ui/segmented-control.tsx';
 import styles from './files.module.css';
 import { texts } from './texts.ts';
-import { installers } from '../../../design/model/control-plane/installer.ts';
 import { useDownloadChoice } from '../../platform/react/use-download-choice.ts';
-import { ExtrasCheckbox } from './extras-checkbox.tsx';
 
 interface FileListProps {
   readonly bundle: DesignBundle;
@@ -165,9 +163,6 @@ export function FileList(props: FileListProps): ReactNode {
           />
         </div>
       ))}
-      {bundle.download !== 'configs' && installers[bundle.installer].isSealed !== true && (
-        <ExtrasCheckbox />
-      )}
     </nav>
   );
 }

@@ -9,12 +9,7 @@ import { useMedia } from '../../platform/react/media.ts';
 import { useSingleColumn } from '../../platform/react/narrow.ts';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import {
-  useDocument,
-  useLanguage,
-  usePreferences,
-  useSession,
-} from '../../platform/react/workspace.tsx';
+import { useDocument, useLanguage, usePreferences } from '../../platform/react/workspace.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { BareSelect } from '../../ui/select.tsx';
@@ -39,9 +34,8 @@ export function FilesPanel(): ReactNode {
   const language = useLanguage();
   const topology = useDocument((state) => state.topology);
   const isEmpty = topology.components.length === 0;
-  const hasExtras = useSession((state) => state.zipHasExtras);
   const download = usePreferences((state) => state.download);
-  const input = isEmpty ? null : { topology, language, hasExtras, download };
+  const input = isEmpty ? null : { topology, language, download };
   const { latest, error, progress } = useJob('bundle', input);
   if (!isEmpty && error === null && latest !== null)
     return <BundleBrowser bundle={latest.result} />;

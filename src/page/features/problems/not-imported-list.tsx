@@ -5,6 +5,7 @@ import {
   type LeftOutLine,
 } from '../../../design/model/provenance/left-out.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
+import { useAction } from '../../platform/react/actions.tsx';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText, useDocument } from '../../platform/react/workspace.tsx';
@@ -20,6 +21,7 @@ export function NotImportedList(): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const edit = useEdit();
+  const collect = useAction('download-collect-script');
   const id = useId();
   const list = useRef<HTMLElement>(null);
   const all = useDocument(({ topology }) => topology.checks.leftOut);
@@ -41,6 +43,8 @@ export function NotImportedList(): ReactNode {
       commands: [{ type: 'update-settings', part: 'checks', patch }],
     });
   };
+  const lines = skippedInputLines(all);
+  const namesScript = lines.some(({ note }) => say(note).includes('collect.sh'));
   return (
     <section ref={list} className={styles['leftOut']} aria-labelledby={id} tabIndex={-1}>
       <p className={styles['headline']}>
@@ -48,7 +52,7 @@ export function NotImportedList(): ReactNode {
         <span id={id}>{say(headline)}</span>
       </p>
       <ul>
-        {skippedInputLines(all).map((line, at) => (
+        {lines.map((line, at) => (
           <li key={say(line.whole)}>
             <span id={`${id}-${at}`}>
               {say(line.note)} <span className={styles['place']}>{line.places.join(', ')}</span>
@@ -61,6 +65,11 @@ export function NotImportedList(): ReactNode {
           </li>
         ))}
       </ul>
+      {namesScript && (
+        <Button size="s" onClick={collect.run}>
+          {collect.label}
+        </Button>
+      )}
       {!readOnly && <p className={styles['place']}>{t('leftOutHint')}</p>}
     </section>
   );

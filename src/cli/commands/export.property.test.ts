@@ -1,0 +1,103 @@
+import { rmSync, writeFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { installedDesign } from '../../bundle/documents/installed-design.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { withDesignNotes } from '../../design/model/notes.ts';
+import { installerIds } from '../../design/model/schema/cluster.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { writeDocument } from '../../design/persistence/write-document.ts';
+import {
+  arbitraryLikelyDesign,
+  designWithInstaller,
+  withTcpChecks,
+} from '../../testing/generators/arbitrary-installer.ts';
+import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
+import { countCases } from '../../testing/generators/count-cases.ts';
+import { undatedCheckOf } from '../../verdict/diagnostics/run.ts';
+import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
+
+workInEmptyFolder();
+
+const runs = { numRuns: Number(process.env['QUORATE_FC_RUNS'] ?? 25), endOnFailure: true };
+const designs = fc.oneof(
+  arbitrarySoundDesign,
+  arbitraryLikelyDesign,
+  fc
+    .tuple(fc.constantFrom(...installerIds), arbitraryLikelyDesign.map(withTcpChecks))
+    .map(([installer, design]) => designWithInstaller(installer, design)),
+);
+const flags = fc.constantFrom('', '--config-files', '--install-scripts');
+
+/** Exports `design` from `design.json` to a new `output`. */
+function exportAnew(design: Topology, output: string, flag: string) {
+  rmSync(output, { recursive: true, force: true });
+  writeFileSync('design.json', writeDocument(design));
+  return runCli(`export design.json -o ${output} ${flag}`);
+}
+
+const withCluster = (design: Topology, patch: Partial<Topology['cluster']>): Topology => ({
+  ...design,
+  cluster: { ...design.cluster, ...patch },
+});
+
+/** Edits that the configs show, and edits that they do not. */
+const edits: readonly ((design: Topology) => Topology)[] = [
+  (design) => withCluster(design, { sshUser: 'edited' }),
+  (design) => withCluster(design, { apiServerPort: 7443 }),
+  (design) => withDesignNotes(design, [{ id: 'note-edited', text: 'Edited' }]),
+  (design) => ({
+    ...design,
+    etcdClusters: design.etcdClusters.map((each) => ({ ...each, backupTarget: '/mnt/edited' })),
+  }),
+  (design) => ({
+    ...design,
+    hosts: design.hosts.map((each) => ({ ...each, failureDomain: design.hosts[0]!.failureDomain })),
+  }),
+  (design) => ({
+    ...design,
+    hosts: design.hosts.map((each, at) => (at === 0 ? { ...each, addresses: ['10.9.9.9'] } : each)),
+  }),
+];
+
+it('exits with 1 exactly for an error that is not a value to fill in', async () => {
+  const [passing, failing] = [countCases(3), countCases(3)];
+  await fc.assert(
+    fc.asyncProperty(designs, flags, async (design, flag) => {
+      // The files correct the faults of imported configs, so those are no reason to fail.
+      const { diagnostics } = undatedCheckOf(installedDesign(indexTopology(design)));
+      const isWrong = diagnostics.some(({ severity, isGap }) => severity === 'error' && !isGap);
+      const { status, err } = await exportAnew(design, 'status.zip', flag);
+      (isWrong ? failing : passing)(design);
+      expect([status, err.includes('Do not install')], err).toEqual([Number(isWrong), isWrong]);
+    }),
+    runs,
+  );
+});
+
+it('passes diff while it is fresh, and fails it after any edit of the design', async () => {
+  const outputs = fc.constantFrom('out', 'out', 'out.zip');
+  await fc.assert(
+    fc.asyncProperty(
+      designs,
+      flags,
+      outputs,
+      fc.constantFrom(...edits),
+      async (design, flag, output, edit) => {
+        const edited = writeDocument(edit(design));
+        fc.pre(edited !== writeDocument(design));
+        await exportAnew(design, output, flag);
+        expect(await runCli(`diff design.json ${output}`)).toMatchObject({
+          status: 0,
+          out: expect.stringMatching(/No differences\n$/),
+        });
+        writeFileSync('design.json', edited);
+        const { status, out } = await runCli(`diff design.json ${output}`);
+        expect(status).toBe(1);
+        expect(out).toMatch(/^\d+ (?:added|removed|moved|changed)[^]*out of date/m);
+        expect(out).not.toContain('No differences');
+      },
+    ),
+    runs,
+  );
+});
