@@ -13,7 +13,6 @@ import {
   type Property,
   type PropertyOwner,
 } from '../design/model/properties/registry.ts';
-import { maskSecrets } from '../design/model/secrets/secrets.ts';
 import type { Topology } from '../design/model/topology.ts';
 
 /**
@@ -99,7 +98,7 @@ function collectDeclaredProperties(
     const name = translateLabel(property.label, language);
     const byValue = new Map<string, string[]>();
     for (const element of elements) {
-      const value = propertyValueLabel(property, maskSecrets(element[key], key), language);
+      const value = propertyValueLabel(property, element[key], language);
       if (value === undefined) continue;
       const names = byValue.get(value) ?? [];
       byValue.set(value, names);

@@ -136,7 +136,7 @@ test('an unreadable link gives one message and changes nothing', async ({ unopen
   await expect(refusal('about')).toHaveCount(0);
 });
 
-test('a secret or a very large design is not shared, and a link can be copied by hand', async ({
+test('a link masks a secret, a very large design gets none, and a link can be copied by hand', async ({
   unopened: designer,
 }) => {
   const { page } = designer;
@@ -152,8 +152,7 @@ test('a secret or a very large design is not shared, and a link can be copied by
   await page.evaluate(() => navigator.clipboard.writeText('untouched'));
   await page.keyboard.press('Shift+L');
   await expect(designer.toast('metadata.description')).toBeVisible();
-  expect(await clipboard(page)).toBe('untouched');
-  await expect(designer.problems.of('security/secret-in-bundle')).toBeVisible();
+  expect(await clipboard(page)).toContain('#quorate1:');
 
   // Names that have nothing in common do not compress.
   const words = Array.from({ length: 900 }, (_, at) =>

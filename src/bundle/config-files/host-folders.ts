@@ -1,5 +1,4 @@
 import { localizedTexts, message, type Localized } from '../../design/model/message.ts';
-import { secretsOfDesign } from '../../design/model/secrets/secrets.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { listBlock, type BlockPart } from '../../report/blocks/block.ts';
 import { joinSentences, inlineCode } from '../../report/blocks/inline.ts';
@@ -9,7 +8,6 @@ import type { BundleFile, ExportContext } from '../exporter.ts';
 import { fileAt, hostFilesByPath } from '../files.ts';
 import { vrrpNamesWithPassword } from '../install-script/install.ts';
 import { keepalivedConfPath } from '../load-balancer/keepalived.ts';
-import { withoutPasswords } from '../documents/topology-json.ts';
 import { hostsWithFiles } from './copy-steps.ts';
 import { externalMembersWithFiles } from './external-etcd-steps.ts';
 
@@ -19,7 +17,6 @@ const texts = localizedTexts({
   final: 'The files already contain your names and addresses, so you do not need to edit them.',
   noSecret: 'They contain no secrets.',
   draft: 'The files are not ready until you have entered the missing values and exported again.',
-  hasSecret: 'The design seems to contain a secret, so do not pass these files on.',
   edited: '**A step changes the following files on their hosts:**',
   password: '{file} on {hosts} gets the VRRP password. Do not copy this file again.',
   learner: '{file} on {hosts} gets the values of a learner. Do not copy this file again.',
@@ -32,10 +29,9 @@ export function describeHostFolders(
   context: ExportContext,
   written: readonly BundleFile[],
 ): BlockPart {
-  const hasSecret = secretsOfDesign(withoutPasswords(context.source)).length > 0;
   const all = hostsWithFiles(context, written);
   const [first] = all;
-  if (first === undefined) return hasSecret && texts.hasSecret;
+  if (first === undefined) return false;
   const { installer } = context.index.topology.cluster;
   const describeEdit = (text: Localized, path: string, hosts: readonly SiteHost[]) =>
     hosts.length === 0
@@ -77,7 +73,7 @@ export function describeHostFolders(
         host: inlineCode(first.name),
       }),
       context.chosen.length > 0 ? texts.draft : texts.final,
-      hasSecret ? texts.hasSecret : texts.noSecret,
+      texts.noSecret,
     ),
     edits.length > 0 && [texts.edited, listBlock(edits)],
   ];

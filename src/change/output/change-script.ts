@@ -6,7 +6,6 @@ import { settingsChecksumFile } from '../../bundle/runner/settings-checksum-file
 import { stepScriptFiles } from '../../bundle/runner/step-script.ts';
 import { waitForNodesReady } from '../../bundle/shell/nodes.ts';
 import { failureHint, stepCommands, type StepCommands } from '../../bundle/shell/step.ts';
-import { withoutPasswords } from '../../bundle/documents/topology-json.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Language, Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -94,7 +93,7 @@ export function changeScriptFiles(
     settingsChecksumFile(completeDesign(goal).index, header, 'target/settings.txt'),
     {
       path: 'target/topology.json',
-      content: writeDocument(withoutPasswords(goal)),
+      content: writeDocument(goal),
       mode: 0o644,
       syntax: 'json',
     },

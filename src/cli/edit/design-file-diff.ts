@@ -1,4 +1,4 @@
-import { findSecrets, maskSecrets } from '../../design/model/secrets/secrets.ts';
+import { publishableDesign } from '../../design/model/secrets/publishable-design.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { rewriteDesignFile } from '../../design/persistence/rewrite-document.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
@@ -16,8 +16,8 @@ export function designFileDiff(
   after: DesignFile,
 ): string {
   const masked = ({ topology, text }: DesignFile): string => {
-    if (findSecrets(topology).length === 0) return text;
-    const shown = maskSecrets(topology);
+    const shown = publishableDesign(topology);
+    if (shown === topology) return text;
     const rewritten = rewriteDesignFile(file, text, topology, shown);
     return typeof rewritten === 'string' ? rewritten : writeDocument(shown);
   };

@@ -286,16 +286,15 @@ export class DiffDescriber {
     if (propertyOf(owner, change.field)?.control !== 'kept-fields') {
       return [this.#describeField(owner, change)];
     }
-    const [before, after] = [change.before, change.after].map(
-      (fields) =>
-        new Map(
-          flattenKubeadmFields(fields as KubeadmFields).map(({ name, value }) => [name, value]),
-        ),
-    );
-    return [...new Set([...(before?.keys() ?? []), ...(after?.keys() ?? [])])].flatMap((field) => {
-      const [was, is] = [before?.get(field), after?.get(field)];
-      return was === is ? [] : [this.#describeField('kubeadm', { field, before: was, after: is })];
-    });
+    // Masks before it flattens, because a secret is known by its key.
+    const masked = maskedChange(change);
+    const [before, after] = [kubeadmValuesByName(change.before), kubeadmValuesByName(change.after)];
+    const [was, is] = [kubeadmValuesByName(masked.before), kubeadmValuesByName(masked.after)];
+    return [...new Set([...before.keys(), ...after.keys()])]
+      .filter((field) => before.get(field) !== after.get(field))
+      .map((field) =>
+        this.#describeField('kubeadm', { field, before: was.get(field), after: is.get(field) }),
+      );
   }
 
   #describeField(owner: string, change: FieldChange): ValueChange {
@@ -372,4 +371,10 @@ export function elementKindLabel(
 
 function kindWithName(kind: Localized, name: MessageValue): Message {
   return message(texts.named, { kind, name });
+}
+
+function kubeadmValuesByName(fields: unknown): Map<string, string> {
+  return new Map(
+    flattenKubeadmFields(fields as KubeadmFields).map(({ name, value }) => [name, value]),
+  );
 }

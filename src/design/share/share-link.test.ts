@@ -18,7 +18,7 @@ function linkOf(topology: Topology): string {
 function refusalOf(topology: Topology): string {
   const link = shareLink(topology, page);
   if (link.ok) throw new Error('a link was made');
-  return `${link.reason}: ${renderMessage(link.message, 'en')}`;
+  return renderMessage(link.message, 'en');
 }
 
 /** Text that does not compress: a 32 bit linear congruential sequence in base 36. */
@@ -58,32 +58,28 @@ describe('share link', () => {
 
   it('is refused if it could not be opened, with its length', () => {
     expect(refusalOf(withDescription(incompressibleText(90_000)))).toMatch(
-      new RegExp(`^too-long: .* would be \\d{5} characters long\\. .* ${longestLink}\\. .*file`),
+      new RegExp(`would be \\d{5} characters long\\. .* ${longestLink}\\. .*file`),
     );
   });
 
   it.each([
-    [
-      'secret: The design contains a private key, at metadata.description',
-      '-----BEGIN PRIVATE KEY-----\nMIIE',
-    ],
-    [
-      'secret: The design contains a token or secret key, at metadata.description',
-      'join --token x7k2pq.0a1b2c3d4e5f6a7b',
-    ],
-    [
-      'secret: The design contains a password, at metadata.description',
-      'sftp://backup:hunter2@10.0.0.9/etcd',
-    ],
-  ])('is refused for a design with a secret: %s', (words, description) => {
-    expect(refusalOf(withDescription(description))).toContain(words);
+    ['***', '-----BEGIN PRIVATE KEY-----\nMIIE'],
+    ['join --token ***', 'join --token x7k2pq.0a1b2c3d4e5f6a7b'],
+    ['sftp://backup:***@10.0.0.9/etcd', 'sftp://backup:hunter2@10.0.0.9/etcd'],
+  ])('has “%s” instead of a secret, and says so', (masked, description) => {
+    const link = shareLink(withDescription(description), page);
+    expect(link).toMatchObject({
+      url: linkOf(withDescription(masked)),
+      notes: [{ data: { places: ['metadata.description'] } }],
+    });
   });
 
-  it('is refused for a secret under an unknown key', () => {
-    const topology = { ...emptyTopology('x'), vault: { rootPassword: 'hunter2' } };
-    expect(shareLink(topology, page)).toMatchObject({
-      ok: false,
-      message: { data: { place: 'vault.rootPassword' } },
+  it('still opens if a mask does not fit the schema', () => {
+    const design = withDescription('password: a'.padStart(4000));
+    const cluster = { ...design.cluster, sshJumpHost: 'ops:hunter2@jump:22' };
+    const word = encodedDesignInLink(new URL(linkOf({ ...design, cluster })).hash) ?? '';
+    expect(readEncodedTopology(word, 'the link')).toMatchObject({
+      topology: { cluster: { sshJumpHost: 'ops@jump:22' } },
     });
   });
 });

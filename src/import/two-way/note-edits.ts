@@ -2,6 +2,8 @@ import { sameValue } from '../../design/model/utils/same-value.ts';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { notesInDesign } from '../../design/model/notes.ts';
+import { secretMask } from '../../design/model/secrets/secret-patterns.ts';
+import { addressMask } from '../../picture/shown-design.ts';
 import { pickNoteOwner, type DrawnNote } from '../mermaid/simplify/flowchart-notes.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import { findNamedHostOrDomain } from './place-edits.ts';
@@ -9,7 +11,13 @@ import type { KnownShapes } from './text-edits.ts';
 
 const texts = localizedTexts({
   shortened: 'The note “{start}…” is too long to edit here. Edit it on the canvas.',
+  masked:
+    'The diagram hides a secret or an address in the note “{start}”. Edit that note on the canvas.',
 });
+
+/** Counts the masks in a note. Storing a mask that the diagram added would lose what it hides. */
+const countMasks = (text: string): number =>
+  text.split(secretMask).length + text.split(addressMask).length - 2;
 
 /** Adds, changes, moves and removes notes. Notes that the view does not show stay as they are. */
 export function planNoteEdits(
@@ -35,6 +43,8 @@ export function planNoteEdits(
     if (is.text !== was.text) {
       const isShortened = was.text.endsWith('…') && !note.text.trim().endsWith('…');
       if (isShortened) plan.addNote(texts.shortened, { start: excerptOf(was) });
+      else if (countMasks(is.text) > 0 && countMasks(was.text) > countMasks(note.text))
+        plan.addNote(texts.masked, { start: excerptOf(was) });
       else plan.run({ type: 'update-note', id, text: is.text }, excerptOf(is));
     }
     const place = is.on === undefined ? undefined : (before.get(is.on) ?? null);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { containsPoint, rectsOverlap } from '../../design/layout/rect.ts';
-import { notesWithoutSecrets } from '../../design/model/secrets/notes-without-secrets.ts';
+import { notesInDesign } from '../../design/model/notes.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { svgMarkup } from '../../format/svg-element.ts';
 import { arbitraryNotes } from '../../testing/generators/arbitrary-notes.ts';
@@ -44,7 +44,7 @@ it('puts a note into a free cell or below, and names an owner that is far away',
   expect(descriptionOf(picture)).toContain('Note on master-3: On loan');
 });
 
-it('leaves out notes that are not wanted, whose owner is not shown, or that have a secret', () => {
+it('leaves out notes that are not wanted or whose owner is not shown, and masks a secret', () => {
   expect(draw(noted, { notes: false }).notes).toEqual([]);
   expect(textsIn(noted, { notes: 'owned' })).not.toContain('For payments');
   expect(draw(noted, { only: ['zone-a'] }).notes.map(({ text }) => text)).toEqual([
@@ -53,6 +53,7 @@ it('leaves out notes that are not wanted, whose owner is not shown, or that have
   ]);
   const text = `join with --token ${'abc123'}.${'0123456789abcdef'.split('').toReversed().join('')}`;
   const leaking = { ...noted, notes: [{ id: 'a', text }] };
+  expect(draw(leaking).notes.at(-1)?.text).toBe('join with --token ***');
   expect(svgMarkup(draw(leaking).picture)).not.toContain('abc123');
 });
 
@@ -63,7 +64,7 @@ it('draws every note inside the picture, over no card and no other note, and as 
     fc.property(fc.constantFrom(...designs), arbitraryNotes(text), ({ design }, withNotes) => {
       const { notes, table, picture } = draw(withNotes(design));
       const cards = [...table.endpoints, ...table.rows.flatMap((row) => row.cards)];
-      expect(notes).toHaveLength(notesWithoutSecrets(withNotes(design)).length);
+      expect(notes).toHaveLength(notesInDesign(withNotes(design)).length);
       notes.forEach(({ rect }, at) => {
         const others = [...cards.map(({ box }) => box), ...notes.slice(0, at).map((n) => n.rect)];
         expect(others.filter((other) => rectsOverlap(other, rect))).toEqual([]);

@@ -32,14 +32,15 @@ describe.each(pictures)('%s', (id) => {
     expect(said).toContain('no Quorate design');
   });
 
-  it('contains no secrets, and says what to do about them', async () => {
-    const leaky = { ...hostileDesign, vault: { rootPassword: 'hunter2' } };
-    const { content, notes } = await exportMermaidAs(id, stubRenderJob(leaky));
-    const file = Buffer.from(content as Uint8Array).toString('latin1');
-    expect(file).not.toContain('quorate1:');
-    expect(file).not.toContain('hunter2');
-    expect(notes.map((note) => renderMessage(note, 'en')).join()).toMatch(
-      /does not include the design, .*at vault\.rootPassword\. Remove it/,
+  it('contains the design with its secrets masked, and says so', async () => {
+    const withPassword = (rootPassword: string) => ({ ...hostileDesign, vault: { rootPassword } });
+    const job = stubRenderJob(withPassword('hunter2'));
+    expect(await writeAsText(id, job)).toBe(
+      await writeAsText(id, stubRenderJob(withPassword('***'))),
+    );
+    const { notes } = await exportMermaidAs(id, job);
+    expect(notes.map((note) => renderMessage(note, 'en')).join()).toContain(
+      'at vault.rootPassword.',
     );
   });
 

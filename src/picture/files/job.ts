@@ -4,8 +4,12 @@ import { captionOf } from './drawn/caption.ts';
 import { viewOptions, type AskedOptions } from '../mermaid/view-options.ts';
 import type { ViewId } from '../mermaid/view.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { inLanguage, localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { findSecrets, quotedPathText } from '../../design/model/secrets/secrets.ts';
+import { inLanguage, type Message } from '../../design/model/message.ts';
+import {
+  maskedSecretNotes,
+  publishableDesign,
+} from '../../design/model/secrets/publishable-design.ts';
+import { shownDesign } from '../shown-design.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
@@ -25,11 +29,6 @@ export interface JobOptions extends AskedOptions {
   readonly readerTheme?: PictureTheme;
 }
 
-const texts = localizedTexts({
-  secret:
-    'The file does not include the design, because the design seems to contain a secret, at {place}. Remove it (Problems has a fix), replace the secret wherever it is used, and export again.',
-});
-
 /** Prepares a view of a design for any format. */
 export function prepareMermaidExport(
   index: TopologyIndex,
@@ -42,9 +41,13 @@ export function prepareMermaidExport(
   const { language } = options;
   const titled = { ...options, caption: noTitle ? undefined : captionOf(index, { language }) };
   const { carried, notes } = designToEmbed(topology, carry);
+  const { shownText, withShownTexts } = shownDesign(index, options.addresses !== 'none');
   return {
-    title: `${topology.metadata.name} · ${inLanguage(viewOf(view).title, language)}`,
-    summary: describeDiagram(index, viewOf(view).title, titled),
+    title: `${shownText(topology.metadata.name)} · ${inLanguage(viewOf(view).title, language)}`,
+    summary: describeDiagram(index, viewOf(view).title, {
+      ...options,
+      caption: titled.caption && withShownTexts(titled.caption),
+    }),
     diagram: drawView(index, view, titled),
     language,
     theme: theme ?? topology.views[view]?.theme ?? readerTheme,
@@ -56,10 +59,7 @@ export function prepareMermaidExport(
   };
 }
 
-/**
- * The design to embed in an exported file, or a note on why it is left out. A design that seems to
- * contain a secret is not embedded, because pictures are passed on to others.
- */
+/** The design to embed in an exported file, and a note on the secrets that it lacks. */
 export function designToEmbed(
   topology: Topology,
   carry: boolean,
@@ -68,11 +68,9 @@ export function designToEmbed(
   readonly notes: readonly Message[];
 } {
   if (!carry) return { carried: undefined, notes: [] };
-  const [secret] = findSecrets(topology);
-  if (secret !== undefined) {
-    const notes = [message(texts.secret, { place: quotedPathText(secret.path) })];
-    return { carried: undefined, notes };
-  }
-  const carried = { word: encodeTopology(topology), document: writeDocument(topology) };
-  return { carried, notes: [] };
+  const carried = {
+    word: encodeTopology(topology),
+    document: writeDocument(publishableDesign(topology)),
+  };
+  return { carried, notes: maskedSecretNotes(topology) };
 }

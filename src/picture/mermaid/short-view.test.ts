@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { notesInDesign } from '../../design/model/notes.ts';
-import { notesWithoutSecrets } from '../../design/model/secrets/notes-without-secrets.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { extractNoteShapes } from '../../import/mermaid/simplify/flowchart-notes.ts';
 import { readFlowchart } from '../../import/mermaid/read-flowchart.ts';
@@ -192,7 +191,7 @@ describe('notes', () => {
         const design = { ...stacked, notes: [{ id: 'note', text, on }] };
         const { rest, notes } = extractNoteShapes(await flowchartOf(textOf(design, view)));
         expect(rest).toEqual(await flowchartOf(textOf(stacked, view)));
-        expect(notes).toHaveLength(notesWithoutSecrets(design).length);
+        expect(notes).toHaveLength(notesInDesign(design).length);
       }),
       { numRuns: 40 },
     );

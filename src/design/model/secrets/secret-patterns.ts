@@ -1,9 +1,12 @@
 export const secretKinds = ['privateKey', 'token', 'certificateKey', 'password'] as const;
 export type SecretKind = (typeof secretKinds)[number];
 
+/** What stands in place of a secret. */
+export const secretMask = '***';
+
 interface Pattern {
   readonly kind: SecretKind;
-  /** Text that every match contains. It is searched first, because that is fast. */
+  /** An expression that every text with a match contains. It is searched first, because that is fast. */
   readonly mark: string;
   readonly text: RegExp;
 }
@@ -38,76 +41,129 @@ const patterns: readonly Pattern[] = [
     text: /(?<=(?:^|[\n{;])[ \t]{0,99})auth_pass[ \t]{1,99}\S{1,64}(?=[ \t]{0,99}(?:$|[\n};#]))/g,
   },
   {
-    // A password before the host of a URL, unless it is a variable or a placeholder.
+    // A password before the host of a URL, unless it is a variable or a placeholder. It may contain
+    // a slash, as the keys of S3 do, unless it then reads as a port and a path.
     kind: 'password',
     mark: '://',
-    text: /(?<=\b[a-z][a-z0-9+.-]{0,30}:\/\/[^\s/:@[]{0,200}:)(?![$*])[^\s/<>{}]{1,200}(?=@)/gi,
+    text: /(?<=\b[a-z][a-z0-9+.-]{0,30}:\/\/[^\s/:@[]{0,200}:)(?!\$\w+@|\*+@|\d{1,5}(?:\/|,\w+:\/\/))[^\s<>{}]{1,200}(?=@)/gi,
   },
   {
-    // The same in `user:password@host:port`, because a proxy needs no scheme.
+    // The same without a scheme: `user:password@host:port` of a proxy, `user:password@host:/path` of
+    // a backup. `sftp:user@host:/path` has no password.
     kind: 'password',
     mark: '@',
-    text: /(?<=^[\w.%-]{1,200}:)(?![$*])[^\s/<>{}]{1,200}(?=@[\w.-]{1,253}:\d{1,5}\/?$)/g,
+    text: /(?<=^(?!sftp:)[\w.%-]{1,200}:)(?!\$\w+@|\*+@)[^\s/<>{}]{1,200}(?=@[\w.-]{1,253}[:/])(?!@sha\d+:)/g,
+  },
+  {
+    // `密码：hunter2`. Chinese after the colon is a sentence, such as “见保险柜”.
+    kind: 'password',
+    mark: '密码|口令',
+    text: /(?<=(?:密码|口令) ?(?:[:：=]|[是为][:：]?) ?[“「]?)(?!\*+(?![!-~])|\$\{|\/\w+\/)[!-~]{1,200}/g,
   },
 ];
 
 /** A bootstrap token of kubeadm that is not part of a longer name, address or path. */
 const bootstrapToken: Pattern = {
   kind: 'token',
-  mark: '.',
+  mark: String.raw`\.[a-z0-9]{16}`,
   text: /(?<![\w.:/@-])(?=[a-z0-9]{6}\.[a-z]*\d)[a-z0-9]{6}\.[a-z0-9]{16}(?![\w:/@-]|\.\w)/g,
 };
 
-/** A fast pre-check for the marks of all patterns at once. Hardly any text of a design matches. */
+/**
+ * `password: hunter2`, `--client-secret=x` or `?token=x` inside a text. Captures the key, what
+ * follows it, and the value. `secretKindByKey` decides whether that is a secret.
+ */
+const assignment =
+  /(?<![\w-])([\w-]{0,60}(?:pass(?:word|wd|phrase)?|pwd|secret|token|key))(["']? ?[:=：][ \t]{0,9})("[^"\n]{1,200}"|'[^'\n]{1,200}'|[^\s\p{Script=Han}，。；、）]{1,4000})/giu;
+
+/** Words that begin a sentence about a password, as in “password: see the vault”. */
+const proseWords = /^(?:see|ask|in|on|is|the|from|same|stored|not?|none|unknown|n\/a)[.,;]?$/i;
+
+/** The kind of secret in a match of {@link assignment}. */
+function assignedSecretKind(key: string, sign: string, value: string): SecretKind | undefined {
+  if (proseWords.test(value)) return undefined;
+  // “Secret: kubeadm-certs” names a Secret, but “client-secret: x” and “secret=x” give a value.
+  const isFlag = /[-_]/.test(key) || sign.includes('=');
+  return secretKindByKey(key, value.replace(/^["']|["']$/g, ''), isFlag);
+}
+
+/** A fast pre-check: every key that can hold a secret contains one of these words. */
+const secretKeyHint = /pass|pwd|token|secret|key/i;
+
+/** A fast pre-check for all patterns at once. Hardly any text of a design matches. */
 const anyMark = new RegExp(
-  [...patterns.map(({ mark }) => mark), String.raw`\.[a-z0-9]{16}`].join('|'),
+  [...[...patterns, bootstrapToken].map(({ mark }) => mark), secretKeyHint.source].join('|'),
+  'i',
 );
 
 /**
- * Returns the kinds of secrets in a text.
+ * Replaces each secret in a text with what `replace` returns for its kind.
  * @param isName whether the text is a name, an address or an id. These may look like a bootstrap
  *   token without being one. Called only if it matters.
  */
-export function secretKindsInText(text: string, isName: () => boolean): SecretKind[] {
-  if (!anyMark.test(text)) return [];
-  const kinds = patterns.flatMap(({ kind, mark, text: pattern }) =>
-    text.includes(mark) && text.search(pattern) >= 0 ? [kind] : [],
-  );
-  const { kind, mark, text: pattern } = bootstrapToken;
-  const isToken = text.includes(mark) && text.search(pattern) >= 0 && !isName();
-  return isToken ? [...kinds, kind] : kinds;
-}
-
-export function replaceSecretsInText(text: string, isName: boolean, replacement: string): string {
-  return (isName ? patterns : [...patterns, bootstrapToken]).reduce(
-    (left, { text: pattern }) => left.replaceAll(pattern, replacement),
+export function replaceSecretsInText(
+  text: string,
+  isName: () => boolean,
+  replace: (kind: SecretKind) => string,
+): string {
+  if (!anyMark.test(text)) return text;
+  const rest = (isName() ? patterns : [...patterns, bootstrapToken]).reduce(
+    (left, { kind, text: pattern }) => left.replaceAll(pattern, () => replace(kind)),
     text,
   );
+  return replaceAssignedSecrets(rest, replace);
+}
+
+function replaceAssignedSecrets(text: string, replace: (kind: SecretKind) => string): string {
+  return text.replaceAll(assignment, (_, key: string, sign: string, value: string) => {
+    const kind = assignedSecretKind(key, sign, value);
+    // A harmless value can run on into a secret, as in `key=a&password=b`.
+    return (
+      key + sign + (kind === undefined ? replaceAssignedSecrets(value, replace) : replace(kind))
+    );
+  });
+}
+
+/** Returns the kinds of secrets in a text. See {@link replaceSecretsInText} for `isName`. */
+export function secretKindsInText(text: string, isName: () => boolean): SecretKind[] {
+  const kinds = new Set<SecretKind>();
+  replaceSecretsInText(text, isName, (kind) => {
+    kinds.add(kind);
+    return secretMask;
+  });
+  return [...kinds];
 }
 
 /** Final words of keys whose value is always a password. */
-const passwordKeys = /(?:^|-)(?:password|passwd|passphrase|auth-?pass)$/;
+const passwordKeys = /(?:^|-)(?:password|passwd|pwd|passphrase|auth-?pass)$/;
 
-/**
- * Matches key endings whose value is a secret only if it looks random, because it may be just a
- * name.
- */
+/** Final words of keys whose value is a secret, or else the name of one. */
 const secretKeys = /(?:^|-)(?:secret|token|secret-key|access-key|api-key|private-key)$/;
 
 /**
- * Matches etcd's `…cluster-token` keys, which are not secrets: the token only identifies the
- * cluster.
+ * Keys that only look like those of secrets. etcd's `auth-token` chooses a kind of token, its
+ * `initial-cluster-token` identifies the cluster, and the others name a Secret of Kubernetes.
  */
-const clusterToken = /(?:^|-)cluster-token$/;
+const harmlessKeys = /^auth-token$|(?:^|-)(?:cluster-token|(?:tls|cert|ca|pull|config)-secret)$/;
 
-/** Values that refer to a secret stored elsewhere: a path, a variable or a placeholder. */
-const referencePattern = /^(?:[/$<{*]|%\{|(?:env|file|vault|https?|arn):|redacted$|x+$|-+$|…$)/i;
+/** Values that are no secret under any key: a path, a variable, a placeholder or a switch. */
+const referencePattern =
+  /^(?:[.~]{0,2}\/|[<{]|%\{|\$[{(]|(?:env|file|vault|https?|arn):|(?:\$\w+|\*+|redacted|x+|-+|…)[.,;]?$|(?:true|false)\b)/i;
 
-/** A fast pre-check: every key that can hold a secret contains one of these words. */
-const secretKeyHint = /pass|token|secret|key/i;
+/** Values that are no token: `namespace/name`, a relative path, a file’s name or a small number. */
+const namePattern =
+  /^(?:[a-z\d_.-]+\/[a-z\d_./-]+|[\w-]+\.(?:txt|csv|json|ya?ml|pem|key)|\d{1,3})$/;
 
-/** Returns the kind of secret that a value is according to its key, for example `password`. */
-export function secretKindByKey(key: string, value: unknown): SecretKind | undefined {
+/**
+ * Returns the kind of secret that a value is according to its key, for example `password`.
+ * @param isFlag whether the key is a program's flag. Under another key, a token must look random,
+ *   because `secret: kubeadm-certs` is only a name.
+ */
+export function secretKindByKey(
+  key: string,
+  value: unknown,
+  isFlag = false,
+): SecretKind | undefined {
   if (typeof value !== 'string' && typeof value !== 'number') return undefined;
   if (!secretKeyHint.test(key)) return undefined;
   const text = String(value).trim();
@@ -115,15 +171,16 @@ export function secretKindByKey(key: string, value: unknown): SecretKind | undef
   const words = key
     .replaceAll(/([a-z0-9])([A-Z])/g, '$1-$2')
     .replaceAll(/[^A-Za-z0-9]+/g, '-')
+    .replace(/^-/, '')
     .toLowerCase();
   if (passwordKeys.test(words)) return 'password';
   if (/(?:^|-)certificate-key$/.test(words)) {
     return /^(?!(.)\1{63})[0-9a-f]{64}$/i.test(text) ? 'certificateKey' : undefined;
   }
-  if (typeof value === 'number' || !secretKeys.test(words) || clusterToken.test(words)) {
+  if (typeof value === 'number' || !secretKeys.test(words) || harmlessKeys.test(words)) {
     return undefined;
   }
-  return looksRandom(text) ? 'token' : undefined;
+  return (isFlag && !namePattern.test(text)) || looksRandom(text) ? 'token' : undefined;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { templates } from '../templates/registry.ts';
-import { findSecrets, quotedPathText, withoutSecrets } from './secrets.ts';
+import { findSecrets, maskSecrets, quotedPathText, withoutSecrets } from './secrets.ts';
 
 const hex = '3f9a0c7d5e1b8642'.repeat(4);
 const pem = '-----BEGIN EC PRIVATE KEY-----\nMHcCAQEEIJ\n-----END EC PRIVATE KEY-----';
@@ -84,6 +84,52 @@ describe('secrets', () => {
     let deep: unknown = pem;
     for (let level = 0; level < 5000; level += 1) deep = [deep];
     expect(listSecrets({ deep, nothing: null, number: NaN })).toEqual([]);
+  });
+});
+
+describe('maskSecrets', () => {
+  it.each([
+    ['iLO login admin, password: hunter2Secret!', 'iLO login admin, password: ***'],
+    ['Password="correct horse" for BMC', 'Password=*** for BMC'],
+    ['root pwd: $ecret!', 'root pwd: ***'],
+    ['iLO 密码：hunter2!，请勿外传', 'iLO 密码：***，请勿外传'],
+    ['口令是 hunter2', '口令是 ***'],
+    ['password：hunter2。完', 'password：***。完'],
+    ['use --oidc-client-secret=SuperGeheim here', 'use --oidc-client-secret=*** here'],
+    ['https://nas/?key=a&token=Geheim', 'https://nas/?key=a&token=***'],
+    ['s3://AKIA:wJa/rX+t@bucket/etcd', 's3://AKIA:***@bucket/etcd'],
+    ['backup:hunter2@nas:/etcd', 'backup:***@nas:/etcd'],
+  ])('masks %s', (text, masked) => {
+    expect(maskSecrets(text)).toBe(masked);
+    expect(findSecrets(masked)).toEqual([]);
+  });
+
+  it.each([
+    'Password: see the vault',
+    '密码：见保险柜',
+    'password: ${BMC_PASSWORD}, passphrase: /run/secrets/key',
+    'Secret: kubeadm-certs, ssh key: ed25519',
+    'sftp:backup@nas:/etcd',
+    'pause:3.10@sha256:0123',
+    'https://nas:8443/@etcd',
+  ])('keeps %s', (text) => {
+    expect(maskSecrets(text)).toBe(text);
+  });
+
+  it.each([
+    ['oidc-client-secret', 'SuperGeheim', true],
+    ['vault-token', 'geheim', true],
+    ['tls-password', '1234', true],
+    ['oidc-client-secret', '/etc/oidc/secret', false],
+    ['oidc-client-secret', '$(OIDC_SECRET)', false],
+    ['serving-secret', 'kube-system/serving', false],
+    ['etcd-s3-config-secret', 'k3s-s3', false],
+    ['auth-token', 'jwt,pub-key=/etc/etcd/jwt.pub,sign-method=RS512', false],
+    ['initial-cluster-token', 'Geheim', false],
+    ['use-token', 'true', false],
+    ['feature-gates', 'BoundToken=true,KMSv1=false', false],
+  ])('takes the flag %s=%s for a secret: %s', (name, value, isSecret) => {
+    expect(maskSecrets({ name, value })).toEqual({ name, value: isSecret ? '***' : value });
   });
 });
 

@@ -1,11 +1,11 @@
-import { memoizeWeak } from '../utils/memoize.ts';
+import { limits } from '../schema/primitives.ts';
 import {
   secretKindsInText,
   secretKindByKey,
   replaceSecretsInText,
+  secretMask,
   type SecretKind,
 } from './secret-patterns.ts';
-import type { Topology } from '../topology.ts';
 
 type Path = readonly (string | number)[];
 
@@ -24,13 +24,12 @@ export function findSecrets(document: unknown): FoundSecret[] {
   const path: (string | number)[] = [];
   const visit = (value: unknown): void => {
     if (typeof value === 'string') {
-      const kinds = new Set(secretKindsInText(value, () => isNameField(path)));
+      const kinds = secretKindsInText(value, () => isNameField(path));
       for (const kind of kinds) found.push({ kind, path: [...path] });
     } else if (typeof value === 'object' && value !== null && path.length < DEEPEST) {
       for (const [key, child] of entriesOf(value)) {
         path.push(key);
-        const kind =
-          typeof key === 'string' ? secretKindByKey(keyOrFlagName(value, key), child) : undefined;
+        const kind = typeof key === 'string' ? secretKindOfProperty(value, key, child) : undefined;
         if (kind === undefined) visit(child);
         else found.push({ kind, path: [...path] });
         path.pop();
@@ -40,11 +39,6 @@ export function findSecrets(document: unknown): FoundSecret[] {
   visit(document);
   return found;
 }
-
-/** {@link findSecrets} of a whole design, cached because both a rule and the bundle need it. */
-export const secretsOfDesign = memoizeWeak((topology: Topology): readonly FoundSecret[] =>
-  findSecrets(topology),
-);
 
 function entriesOf(value: object): Iterable<[string | number, unknown]> {
   return Array.isArray(value) ? value.entries() : Object.entries(value);
@@ -61,8 +55,12 @@ export function withoutSecrets(value: unknown, path: Path): unknown {
 
 function stripSecrets(value: unknown, path: Path): unknown {
   if (typeof value === 'string') {
-    const hasSecret = secretKindsInText(value, () => isNameField(path)).length > 0;
-    return hasSecret ? replaceSecretsInText(value, isNameField(path), '').trim() : value;
+    const left = replaceSecretsInText(
+      value,
+      () => isNameField(path),
+      () => '',
+    );
+    return left === value ? value : left.trim();
   }
   if (typeof value !== 'object' || value === null || path.length >= DEEPEST) return value;
   if (Array.isArray(value)) {
@@ -75,41 +73,57 @@ function stripSecrets(value: unknown, path: Path): unknown {
   }
   return Object.fromEntries(
     Object.entries(value).flatMap(([key, child]) => {
-      if (secretKindByKey(keyOrFlagName(value, key), child) !== undefined) return [];
+      if (secretKindOfProperty(value, key, child) !== undefined) return [];
       const left = stripSecrets(child, [...path, key]);
       return left === undefined ? [] : [[key, left]];
     }),
   );
 }
 
-const mask = '***';
-
 /**
- * Returns a copy of a value for reports, with `***` for each secret.
+ * Returns a value with `***` for each secret. Parts without a secret are not copied.
  * @param key the name of the property that has the value
  */
 export function maskSecrets<T>(value: T, key = ''): T {
-  const masked = (each: unknown, path: Path, name: string): unknown => {
-    if (secretKindByKey(name, each) !== undefined) return mask;
-    if (typeof each === 'string') return replaceSecretsInText(each, isNameField(path), mask);
-    if (typeof each !== 'object' || each === null || path.length >= DEEPEST) return each;
-    if (Array.isArray(each)) return each.map((item, at) => masked(item, [...path, at], ''));
-    return Object.fromEntries(
-      Object.entries(each).map(([inner, child]) => [
-        inner,
-        masked(child, [...path, inner], keyOrFlagName(each, inner)),
-      ]),
-    );
-  };
-  return masked(value, [key], key) as T;
+  return (secretKindByKey(key, value) === undefined ? maskInside(value, key, 0) : secretMask) as T;
 }
 
-/** The key of a value. For the value of a flag, the name of the flag. */
-function keyOrFlagName(owner: object, key: string): string {
-  return key === 'value' && isNameValuePair(owner) ? owner.name : key;
+function maskInside(value: unknown, key: string, depth: number): unknown {
+  if (typeof value === 'string') return maskText(value, key);
+  if (typeof value !== 'object' || value === null || depth >= DEEPEST) return value;
+  let copy: object | undefined;
+  for (const [inner, child] of entriesOf(value)) {
+    const masked =
+      typeof inner === 'string' && secretKindOfProperty(value, inner, child) !== undefined
+        ? secretMask
+        : maskInside(child, typeof inner === 'string' ? inner : key, depth + 1);
+    if (Object.is(masked, child)) continue;
+    copy ??= Array.isArray(value) ? [...value] : { ...value };
+    Reflect.set(copy, inner, masked);
+  }
+  return copy ?? value;
 }
 
-function isNameValuePair(
+/** Masks a text so that the schema still accepts it: within its limit, and no `*` in a jump host. */
+function maskText(text: string, key: string): string {
+  const masked = replaceSecretsInText(
+    text,
+    () => nameKeys.has(key),
+    () => secretMask,
+  );
+  if (masked === text) return text;
+  if (key === 'sshJumpHost') return masked.replaceAll(`:${secretMask}`, '');
+  return masked.slice(0, text.length > limits.name ? limits.text : limits.name);
+}
+
+/** The kind of secret that `owner[key]` is. The value of a flag is judged by the flag's name. */
+function secretKindOfProperty(owner: object, key: string, value: unknown): SecretKind | undefined {
+  return key === 'value' && isNameValuePair(owner)
+    ? secretKindByKey(owner.name, value, true)
+    : secretKindByKey(key, value);
+}
+
+export function isNameValuePair(
   item: unknown,
 ): item is { readonly name: string; readonly value: unknown } {
   return (
@@ -138,6 +152,7 @@ const nameKeys = new Set([
   'element',
   'endpoint',
   'examples',
+  'failed',
   'failureDomain',
   'from',
   'host',
@@ -155,6 +170,8 @@ const nameKeys = new Set([
   'segment',
   'serviceSubnets',
   'sourceAddresses',
+  'sshJumpHost',
+  'sshUser',
   'storage',
   'targets',
   'to',

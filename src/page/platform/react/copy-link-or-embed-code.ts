@@ -20,7 +20,7 @@ export async function copyLinkOrEmbedCode(
     shareLinkOrEmbedCode(document.getState().topology, what, language),
   );
   const isCopied = await writeClipboard(
-    making.then((made) => (made.ok ? made.text : Promise.reject(new Error(made.reason)))),
+    making.then((made) => (made.ok ? made.text : Promise.reject(new Error('no link')))),
   ).then(
     () => true,
     () => false,
@@ -28,8 +28,9 @@ export async function copyLinkOrEmbedCode(
   const made = await making;
   if (!made.ok) {
     notify('error', made.message);
-    if (made.reason === 'secret') set({ dialog: null, panel: 'problems' });
-  } else if (!isCopied) {
+    return;
+  }
+  if (!isCopied) {
     set({ dialog: { id: 'copy-by-hand', text: made.text } });
   } else if (made.isOnlyHere) {
     notify('warning', message(texts.linkOnlyHere));
@@ -38,4 +39,5 @@ export async function copyLinkOrEmbedCode(
   } else {
     notify('ok', message(texts[what]));
   }
+  for (const note of made.notes) notify('warning', note);
 }

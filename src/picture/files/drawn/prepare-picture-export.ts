@@ -5,6 +5,7 @@ import type { Language, Message } from '../../../design/model/message.ts';
 import type { SaidVerdict } from '../../../verdict/statement/statement.ts';
 import { drawPicture } from '../../drawn/draw-picture.ts';
 import type { PictureOptions } from '../../drawn/options.ts';
+import { shownDesign } from '../../shown-design.ts';
 import type { CarriedDesign, PictureTheme } from '../doc-format.ts';
 import { designToEmbed } from '../job.ts';
 import type { Painter } from '../painter.ts';
@@ -47,7 +48,8 @@ export function preparePictureExport(
   painter: DrawnJob['painter'],
   known?: SaidVerdict | null,
 ): DrawnJob {
-  const caption = captionOf(index, { ...options, played }, known);
+  const { withShownTexts } = shownDesign(index, options.addresses !== false);
+  const caption = withShownTexts(captionOf(index, { ...options, played }, known));
   const { title, heading, verdict } = caption;
   const shown = { ...options, ...caption, title: options.title === false ? options.title : title };
   return {

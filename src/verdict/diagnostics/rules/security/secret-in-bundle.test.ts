@@ -40,7 +40,7 @@ ruleTester(rule, {
       diagnostics: [
         {
           messageId: 'privateKey',
-          severity: 'error',
+          severity: 'warning',
           targets: ['cluster'],
           data: { place: 'metadata.description' },
         },
@@ -64,6 +64,24 @@ ruleTester(rule, {
       fixed: (document) => expect(document.notes).toEqual([{ id: 'b', text: 'Prod.' }]),
     },
     {
+      name: 'a password in a note',
+      topology: designWith((document) => {
+        document.notes = [{ id: 'a', text: 'iLO password: hunter2' }];
+      }),
+      diagnostics: [{ messageId: 'password', severity: 'info', targets: ['cluster'] }],
+      fix: 'suggestion',
+      fixed: expectNoSecrets,
+    },
+    {
+      name: 'a certificate key in a note',
+      topology: designWith((document) => {
+        document.notes = [{ id: 'a', text: `join --certificate-key ${hex}` }];
+      }),
+      diagnostics: [{ messageId: 'certificateKey', severity: 'warning', targets: ['cluster'] }],
+      fix: 'suggestion',
+      fixed: expectNoSecrets,
+    },
+    {
       name: 'a bootstrap token in an unknown key',
       topology: designWith(({ hosts: [host] }) => {
         if (host) host['join'] = { token: 'abcdef.0123456789abcdef', port: 6443 };
@@ -75,18 +93,20 @@ ruleTester(rule, {
       fixed: ({ hosts: [host] }) => expect(host?.['join']).toMatchObject({ port: 6443 }),
     },
     {
-      name: 'a certificate key in the flags',
+      name: 'a secret and a masked one in the flags',
       topology: designWith(({ cluster }) => {
         cluster.apiServerOptions.push(
           { name: 'profiling', value: 'false' },
           { name: 'certificate-key', value: hex },
+          { name: 'tls-password', value: '***' },
         );
       }),
       diagnostics: [
         {
-          messageId: 'certificateKey',
+          messageId: 'setting',
+          severity: 'error',
           targets: ['cluster'],
-          data: { place: 'cluster.apiServerOptions[1].value' },
+          data: { names: 'certificate-key, tls-password' },
         },
       ],
       fix: 'suggestion',
