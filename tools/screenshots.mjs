@@ -141,13 +141,7 @@ function drawFirstCluster() {
   const script = ['quorate() { node "$0" "$@"; }', ...edits].join('\n');
   execFileSync('sh', ['-ec', script, path.join(ROOT, 'dist-cli/quorate.js')], { cwd: folder });
   for (const [language, ending] of Object.entries({ en: '', zh: '.zh-CN' })) {
-    const render = [
-      'render',
-      path.join(folder, 'prod.topology.yaml'),
-      '--no-design',
-      '--language',
-      language,
-    ];
+    const render = ['render', path.join(folder, 'prod.topology.yaml'), '--language', language];
     quorate(
       ...render,
       '--view=canvas',

@@ -79,7 +79,7 @@ it('the README shows what check prints after a master has moved', async () => {
 });
 
 it('the README shows the picture and the files of the first cluster', () => {
-  typed(['quorate render prod.topology.yaml --no-design --view canvas --theme both -o readme.svg']);
+  typed(['quorate render prod.topology.yaml --view canvas --theme both -o readme.svg']);
   expect(read('readme.svg')).toBe(
     readFileSync(new URL('../../docs/images/prod.svg', import.meta.url), 'utf8'),
   );
@@ -174,7 +174,7 @@ it('“Put diagrams into your docs” shows the Mermaid text, and keeps a pictur
     ['en', 'diagrams'],
     ['zh', 'diagrams.zh-CN'],
   )) {
-    const drawn = typed([`quorate render prod.topology.yaml --no-design --language ${language}`]);
+    const drawn = typed([`quorate render prod.topology.yaml --language ${language}`]);
     expect(blocksOf(page, 'mermaid')).toEqual([drawn.slice(drawn.indexOf('flowchart'))]);
   }
   const [, picture = ''] = /\]\((.+\.svg)\)/.exec(read('docs/architecture.md')) ?? [];

@@ -109,7 +109,7 @@ it('writes pages whose comments are valid XML, as Confluence and EPUB need', asy
   // The comment with the design is encoded, so only some designs have two hyphens in a row.
   for (const { id } of templates) {
     await quorate(['new', '--template', id, '-o', `${id}.json`]);
-    expect((await quorate(['render', `${id}.json`, '-o', `${id}.md`])).status).toBe(0);
+    expect((await quorate(['render', `${id}.json`, '--design', '-o', `${id}.md`])).status).toBe(0);
     expect((await quorate(['diff', `${id}.json`, `${id}.md`])).status).toBe(0);
     pages.push(`${id}.md`);
   }
@@ -138,7 +138,7 @@ it.each(['Übersicht', 'cluster(prod)', 'my cluster', 'a[1] {b} 50% #2 & c'])(
       `${page}.adoc`,
     ]);
     const source = /<img src="([^"]+)"/.exec(program('asciidoctor', ['-o', '-', `${page}.adoc`]));
-    expect(err).toContain(`Wrote ${page}.adoc\nWrote ${decodeURIComponent(source?.[1] ?? '')}. It`);
+    expect(err).toContain(`Wrote ${page}.adoc\nWrote ${decodeURIComponent(source?.[1] ?? '')}\n`);
     program('asciidoctor-pdf', ['-o', 'page.pdf', `${page}.adoc`], { LC_ALL: 'C.UTF-8' });
     expect(program('pdftotext', ['page.pdf', '-'])).toContain('master-1');
   },
@@ -152,7 +152,7 @@ it('writes “first … last” only for workers whose names are a range', async
       file,
       ...names.flatMap((each, n) => ['--put', `${each} worker 10.0.0.${61 + n}`]),
     ]);
-    const { out } = await quorate(['render', file, '--view', 'canvas', '--no-design']);
+    const { out } = await quorate(['render', file, '--view', 'canvas']);
     return out
       .replaceAll('&#8230;', '…')
       .replace(/<[^>]*>/g, ' ')
@@ -181,9 +181,9 @@ it('puts the pictures of Antora into the images of the module', async () => {
 
 describe('MDX', () => {
   it('gets no comment and no braces, and still opens as the design', async () => {
-    await render('-o', 'diagram.mdx');
+    await render('--design', '-o', 'diagram.mdx');
     await render('--view', 'canvas', '-o', 'picture.mdx');
-    expect(read('diagram.mdx')).toMatch(/^```mermaid\n[^`]*```\n$/);
+    expect(read('diagram.mdx')).toMatch(/^```mermaid\n[^`]*```\n[^{}<]*$/);
     expect(read('picture.mdx')).not.toMatch(/[{}<]/);
     expect((await quorate(['import', 'diagram.mdx', '-o', 'back.json'])).status).toBe(0);
     expect((await quorate(['diff', design, 'back.json'])).out).toBe('No differences\n');
@@ -225,12 +225,12 @@ it('answers in JSON with the written files, or with the diagram', async () => {
 });
 
 it('writes a draw.io file that opens as the design', async () => {
-  await render('-o', 'board.drawio');
+  await render('--design', '-o', 'board.drawio');
   expect((await quorate(['diff', design, 'board.drawio'])).out).toBe('No differences\n');
 });
 
 it('has shapes in a draw.io file that are read as its hosts, without the legend', async () => {
-  await render('-o', 'shapes.drawio', '--no-design');
+  await render('-o', 'shapes.drawio');
   write(
     'shapes.drawio',
     read('shapes.drawio').replace('value="Title and legend"', '$& visible="0"'),

@@ -62,8 +62,8 @@ it('works where it is installed from its archive, outside of its checkout', asyn
   expect(existsSync(path.join(project, 'bundle/RUNBOOK.md'))).toBe(true);
   // These load its fonts, and the packages that are installed beside it.
   for (const file of ['a.png', 'a.pdf']) {
-    const written = { status: 0, err: expect.stringContaining(`Wrote ${file}.`) };
-    expect(quorate('render', 'a.json', '-o', file)).toMatchObject(written);
+    const written = { status: 0, err: expect.stringContaining(`Wrote ${file}`) };
+    expect(quorate('render', 'a.json', '--design', '-o', file)).toMatchObject(written);
   }
   // Mermaid's views use another font than the canvas.
   expect(quorate('render', 'a.json', '--view', 'etcd', '-o', 'b.png')).toMatchObject({ status: 0 });

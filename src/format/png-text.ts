@@ -43,6 +43,18 @@ export function withPngDensity(png: Uint8Array, scale: number): Uint8Array<Array
 }
 
 /**
+ * The `scale` that {@link withPngDensity} wrote. Undefined if the PNG has no density, or has one in
+ * another place than directly before its pixels.
+ */
+export function readPngDensity(png: Uint8Array): number | undefined {
+  const head = strFromU8(png.subarray(0, 65_536), true);
+  const at = head.search(/pHYs[^]{17}IDAT/);
+  if (at < 0) return undefined;
+  const density = new DataView(png.buffer, png.byteOffset).getUint32(at + 4);
+  return Math.round((density / pixelsOfMetre) * 100) / 100;
+}
+
+/**
  * Removes the first chunk of this type. Safari writes its own `pHYs`, and a PNG may have only one.
  */
 function removePngChunk(png: Uint8Array, type: string): Uint8Array {

@@ -58,7 +58,9 @@ test('an embedded design has its verdict, works by keyboard and links to the app
   await expect(embed.picture).toHaveAccessibleName(/Three masters in three zones/);
   await expect(embed.verdict.getByRole('listitem')).not.toHaveCount(0);
   const { failureDomains, hosts, components, endpoints } = topology;
-  const drawn = failureDomains.length + hosts.length + components.length + endpoints.length;
+  // A single region has no shape.
+  const zones = failureDomains.filter(({ kind }) => kind === 'zone');
+  const drawn = zones.length + hosts.length + components.length + endpoints.length;
   await expect(embed.boxes).toHaveCount(drawn);
 
   // The whole is in sight, and keys move and zoom it.
@@ -112,7 +114,7 @@ test('it loads a file from its own site, but not from others', async ({ page, ba
   await page.goto(`${baseURL}embed.html?src=https://example.org/prod.topology.json`);
   await expect(embed.problem).toContainText('https://example.org/prod.topology.json');
   await page.goto(`${baseURL}embed.html`);
-  await expect(embed.problem).toContainText('#quorate1:');
+  await expect(embed.problem).toContainText('damaged or incomplete');
   const damaged = word.slice(0, -40);
   await page.goto(`${baseURL}embed.html#${damaged}`);
   await expect(embed.problem).toHaveText(whyNotRead(damaged));
@@ -149,6 +151,7 @@ test.describe('on a server for others', () => {
     await share.button('embed').click();
     await expect(designer.toast('Embed code copied')).toBeVisible();
     const copied = await designer.page.evaluate(() => navigator.clipboard.readText());
+    expect(copied).not.toContain('quorate1:');
     const frameCode = copied.replaceAll(hosted, String(baseURL));
     const [, base, data] = /src="([^"]*)embed\.html#([^"]*)"/.exec(frameCode) ?? [];
     const componentCode = `<script type="module" src="${base}quorate-diagram.js"></script>
@@ -169,6 +172,8 @@ test.describe('on a server for others', () => {
       await page.goto(`http://127.0.0.1:${portOf(wiki)}/`);
       const frame = page.frameLocator('iframe');
       await expect(new EmbedPage(frame).verdict).toContainText(sentence());
+      await expect(new EmbedPage(frame).boxes.filter({ hasText: 'master-1' })).not.toHaveCount(0);
+      await expect(new EmbedPage(frame).open).toHaveCount(0);
       const isFrame = code === frameCode;
       await expect(frame.locator('html')).toHaveAttribute('data-theme', isFrame ? 'light' : 'dark');
       expect((await page.locator('iframe').boundingBox())?.height).toBe(isFrame ? 500 : 320);

@@ -124,15 +124,24 @@ for (const viewport of [
       dialog.root.getByRole('button', namedBy('files:downloadDraft')),
       ...(['mermaid', 'picture', 'design'] as const).map((way) => dialog.button(way)),
       dialog.preview,
-      dialog.root.getByText(label('export:picture.withDesign')),
+      dialog.root.getByText(label('export:picture.withoutDesign')),
       dialog.root.getByText(label('export:more.name')).last(),
     ])
       await expect(shown).toBeInViewport({ ratio: 1 });
     expect(await layouts.evaluate((seen) => [...seen])).toHaveLength(1);
   });
 
-test('every picture and page opens again as the same design', async ({ designer }) => {
+test('a picture has no design, and says how to make one that opens', async ({ designer }) => {
   const dialog = await exported(designer);
+  const content = await bytesOf(await dialog.download('picture', 'PNG'));
+  await designer.page.keyboard.press('Escape');
+  await designer.openFiles({ name: 'a.png', content });
+  await expect(designer.toast(label('export:picture.carry'))).toBeVisible();
+});
+
+test('on request, every picture and page opens again as the same design', async ({ designer }) => {
+  const dialog = await exported(designer);
+  await dialog.includeDesign();
   const files: { name: string; content: Buffer }[] = [];
   for (const format of ['SVG', 'PNG', 'PDF', 'draw.io', 'HTML']) {
     const download = await dialog.download(format === 'HTML' ? 'document' : 'picture', format);
@@ -199,7 +208,7 @@ test('More copies a page for Word, with its picture and tables', async ({ unopen
 test.describe('on a server for others', () => {
   test.use({ provoked: /^left the origin: http:\/\/plain-http\.test\// });
 
-  test('a page is copied with a link', async ({ page, baseURL }) => {
+  test('on request, a page is copied with a link', async ({ page, baseURL }) => {
     // The same server under another name, where the browser also has no modern clipboard.
     const address = new URL(baseURL ?? '');
     await page.route('http://plain-http.test/**', async (route) => {
@@ -211,6 +220,7 @@ test.describe('on a server for others', () => {
     await designer.startFrom('stacked-3-zones');
     const dialog = new ExportDriver(page);
     await designer.press('export');
+    await dialog.includeDesign();
     await dialog.showMore();
     await dialog.button('page').click();
     await expect(designer.toast('Confluence')).toBeVisible();

@@ -23,6 +23,12 @@ export class ExportDriver {
     if (await this.button('page').isHidden()) await more.click();
   }
 
+  /** Turns on “Include the design”. */
+  async includeDesign(): Promise<void> {
+    await this.root.locator('summary', { hasText: startingWith('export:picture.options') }).click();
+    await this.root.getByRole('checkbox', namedBy('export:picture.carry')).click();
+  }
+
   /** The button in the row of a way. */
   button(way: Way): Locator {
     return this.root.getByRole('button', { name: label(`export:${way}.name`) });

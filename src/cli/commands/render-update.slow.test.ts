@@ -236,8 +236,8 @@ describe('quorate render --update', () => {
     ['<!-- quorate: https://example.org/x -->\n<!-- /quorate -->\n', 1, 'relative to this page'],
     ['<!-- quorate: . -->\n<!-- /quorate -->\n', 1, 'is not a file'],
     ['<!-- quorate: --view etcd -->\n<!-- /quorate -->\n', 1, 'Name one topology'],
-    ['<!-- quorate: a.json no-design -->\n<!-- /quorate -->\n', 1, '“a.json” and “no-design”'],
-    ['<!-- quorate: no-design a.json -->\n<!-- /quorate -->\n', 1, '“no-design” and “a.json”'],
+    ['<!-- quorate: a.json no-such -->\n<!-- /quorate -->\n', 1, '“a.json” and “no-such”'],
+    ['<!-- quorate: no-such a.json -->\n<!-- /quorate -->\n', 1, '“no-such” and “a.json”'],
     ['<!-- quorate: README.md -->\n<!-- /quorate -->\n', 1, 'README.md'],
   ])('leaves all pages unchanged for %j', async (text, line, expected) => {
     writeFileSync(at('README.md'), text);

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { writeDocument } from '../../design/persistence/write-document.ts';
 import { escapeNonAscii } from '../../format/svg-element.ts';
 import { topology } from '../../testing/topology-builder.ts';
+import { readChecksum } from '../output/diagram-checksum.ts';
 import { folderWithDesign } from '../testing/design-folder.ts';
 import { runCli } from '../testing/run-here.ts';
 import { viewNames } from '../render/view-arguments.ts';
@@ -10,35 +11,42 @@ import { viewNames } from '../render/view-arguments.ts';
 const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
 const { at, quorate } = folderWithDesign(design);
 
-const wroteWithDesign = (file: string): string =>
-  `Wrote ${file}. It includes the whole design, with all addresses. Add --no-design to leave that out.\n`;
-
 describe('quorate render', () => {
   it('writes every format by file extension, and reads the pictures again', async () => {
     for (const extension of ['svg', 'png', 'pdf', 'html', 'adoc']) {
       const file = at(`out.${extension}`);
-      const written = await quorate('render', at('ha.topology.json'), '--view', 'etcd', '-o', file);
-      expect(written).toEqual({ status: 0, out: '', err: wroteWithDesign(file) });
+      const written = await quorate(
+        'render',
+        at('ha.topology.json'),
+        '--view',
+        'etcd',
+        '--design',
+        '-o',
+        file,
+      );
+      expect(written).toEqual({ status: 0, out: '', err: `Wrote ${file}\n` });
       const read = await quorate('import', file, '-o', at(`${extension}.topology.json`));
       expect(read.status).toBe(0);
       expect(readFileSync(at(`${extension}.topology.json`), 'utf8')).toBe(writeDocument(design));
-      const { out } = await quorate('render', file, '--no-design');
+      const { out } = await quorate('render', file);
       expect(out).toMatch(/^flowchart TD\n/);
       expect(out).not.toContain('quorate1:');
     }
   });
 
-  it('says only in a terminal that the printed text includes the design', async () => {
-    const terminal = { progress: () => undefined };
-    expect((await runCli('render single-master', terminal)).err).toContain('the whole design');
-    expect((await runCli('render single-master --no-design', terminal)).err).toBe('');
-    expect((await runCli('render single-master')).err).toBe('');
+  it('includes the design only on request, and warns if that undoes --no-addresses', async () => {
+    for (const options of ['', '--design --no-design'])
+      expect((await runCli(`render single-master ${options}`)).out).not.toContain('quorate1:');
+    const asked = await runCli('render single-master --design --no-addresses');
+    expect(asked.out).toContain('quorate1:');
+    expect(asked.err).toContain('still has all addresses');
+    expect((await runCli('render single-master --no-addresses')).err).toBe('');
   });
 
   it('uses the view options', async () => {
     const file = at('ha.topology.json');
     const drawn = async (...args: string[]): Promise<string> =>
-      (await quorate('render', file, '--no-design', ...args)).out;
+      (await quorate('render', file, ...args)).out;
     expect(await drawn('--direction', 'LR')).toMatch(/^flowchart LR\n/);
     expect(await drawn('--detail', 'roles')).not.toContain('scheduler');
     expect(await drawn('--group', 'zone')).toContain('in zone-a');
@@ -71,18 +79,10 @@ describe('quorate render', () => {
   });
 
   it('reports a picture without a design', async () => {
-    await quorate(
-      'render',
-      at('ha.topology.json'),
-      '--no-design',
-      '--format',
-      'svg',
-      '-o',
-      at('x.svg'),
-    );
+    await quorate('render', at('ha.topology.json'), '-o', at('x.svg'));
     const { status, err } = await quorate('check', at('x.svg'));
     expect(status).toBe(2);
-    expect(err).toContain('contains no Quorate design');
+    expect(err).toMatch(/contains no Quorate design.*Include the design.*--design/);
   });
 });
 
@@ -93,7 +93,11 @@ describe('quorate render --view canvas', () => {
   it('writes pictures that open as the same design', async () => {
     for (const extension of ['svg', 'png', 'pdf', 'html']) {
       const file = at(`out.${extension}`);
-      expect(await render('-o', file)).toEqual({ status: 0, out: '', err: wroteWithDesign(file) });
+      expect(await render('--design', '-o', file)).toEqual({
+        status: 0,
+        out: '',
+        err: `Wrote ${file}\n`,
+      });
       const { status, out } = await quorate('diff', at('ha.topology.json'), file);
       expect({ status, out }).toEqual({ status: 0, out: 'No differences\n' });
       expect((await render('-o', file, '--theme', 'dark')).status).toBe(0);
@@ -110,10 +114,10 @@ describe('quorate render --view canvas', () => {
     ],
     ['hugo', 'index.md', /^---\n.*\n---\n\n\{\{< figure src="index\.svg" alt=`.*` >\}\}\n$/],
   ])('writes a %s page %s that refers to the picture beside it', async (format, file, text) => {
-    const args = ['--format', format, '-o', at(file)];
+    const args = ['--design', '--format', format, '-o', at(file)];
     const picture = at(file.replace(/\w+$/, 'svg'));
-    expect((await render(...args)).err).toBe(`Wrote ${at(file)}\n${wroteWithDesign(picture)}`);
-    expect(readFileSync(at(file), 'utf8')).toMatch(text);
+    expect((await render(...args)).err).toBe(`Wrote ${at(file)}\nWrote ${picture}\n`);
+    expect(readChecksum(readFileSync(at(file))).rest.toString()).toMatch(text);
     expect((await quorate('diff', at('ha.topology.json'), picture)).status).toBe(0);
     expect((await render(...args, '--no-workers')).status).toBe(0);
     writeFileSync(at(file), '# My page\n');

@@ -5,7 +5,7 @@ import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 workInEmptyFolder();
 
 it('says in a comparison that a drawing was edited after its export', async () => {
-  await runCli('render stacked-3-zones -o prod.drawio');
+  await runCli('render stacked-3-zones --design -o prod.drawio');
   expect((await runCli('diff prod.drawio stacked-3-zones')).err).toBe('');
   writeFileSync('prod.drawio', readFileSync('prod.drawio', 'utf8').replace('master-2', 'cp-2'));
   const { err } = await runCli('diff prod.drawio stacked-3-zones');
@@ -13,15 +13,15 @@ it('says in a comparison that a drawing was edited after its export', async () =
 });
 
 it('names an edit of a Mermaid text that it did not apply, also without --verbose', async () => {
-  const { out } = await runCli('render stacked-3-zones');
+  const { out } = await runCli('render stacked-3-zones --design');
   writeFileSync('moved.mmd', out.replace(/master-3\(".*"\)/, 'master-3("master-3 in zone-a")'));
   expect((await runCli('import moved.mmd -o moved.json')).out).toContain('was not changed');
 });
 
 // A text without its design has no goal, so losing a zone is no error there.
 it.each([
-  ['', 1],
-  ['--no-design', 0],
+  ['--design', 1],
+  ['', 0],
 ])('warns if an edit has made the title of a Mermaid text false: %s', async (option, expected) => {
   const { out } = await runCli(`render stacked-3-zones ${option}`);
   writeFileSync('same.mmd', out);

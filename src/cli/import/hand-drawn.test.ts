@@ -28,7 +28,7 @@ it.each([
 });
 
 it('does not ask about a diagram with an embedded design', async () => {
-  await runCli('render stacked-3-zones --view cluster --format mermaid -o own.mmd');
+  await runCli('render stacked-3-zones --view cluster --design -o own.mmd');
   const { status, out, err } = await runCli('import own.mmd -o own.json');
   expect([status, `${out}${err}`.includes(request)]).toEqual([0, false]);
 });

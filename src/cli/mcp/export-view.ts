@@ -67,9 +67,6 @@ export async function exportView(
   await renderCommand.run({
     positionals: ['-'],
     options: {
-      // Omits the embedded design from returned text, because it is long and an agent may not copy
-      // it exactly.
-      ...(to === undefined && view !== 'connections' && format !== 'csv' && { 'no-design': true }),
       ...toRenderFlags(given, renderCommand.options, voice),
       view,
       format: asked.format,

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { readPngTextChunk, withPngText } from '../../format/png-text.ts';
 import type { DocFile } from '../../picture/files/doc-format.ts';
 import type { DrawnJob } from '../../picture/files/drawn/prepare-picture-export.ts';
+import { readChecksum } from '../output/diagram-checksum.ts';
 import { renderPictureFile } from './canvas-view.ts';
 import { escapeNonAscii, svgMarkup } from '../../format/svg-element.ts';
 
@@ -11,7 +12,7 @@ export const pictureFormats = ['svg', 'png'] as const;
 /** The picture file of a `<!-- quorate: … -->` block in a page. */
 export interface BlockPicture {
   readonly path: string;
-  /** The SHA-256 of the picture's SVG markup. */
+  /** The SHA-256 of the picture's SVG markup, and of the design if the picture includes it. */
   readonly drawing: string;
   /** Whether the file is missing or shows something else. */
   readonly isOld: boolean;
@@ -31,12 +32,12 @@ export async function pictureFileStatus(
 ): Promise<BlockPicture> {
   const drawing = createHash('sha256')
     .update(svgMarkup(job.draw(job.theme)))
+    .update(job.carried?.word ?? '')
     .digest('hex');
   const existing = await readFile(path).catch(() => Buffer.alloc(0));
   if (format === 'svg') {
     const svg = await renderPictureFile('svg', job);
-    // Ignores CRLF, because git converts line endings on Windows.
-    const isOld = escapeNonAscii(existing.toString().replaceAll('\r\n', '\n')) !== svg.content;
+    const isOld = escapeNonAscii(readChecksum(existing).rest.toString()) !== svg.content;
     return { path, drawing, isOld, draw: async () => svg };
   }
   const draw = async (): Promise<DocFile> => {

@@ -66,7 +66,7 @@ export function pictureFileName({ values, positionals, options }: BlockWords): s
     '',
   );
   const marks = options
-    .filter(({ name }) => !['view', 'format', 'picture'].includes(name))
+    .filter(({ name }) => !['view', 'format', 'picture', 'no-design'].includes(name))
     .flatMap(({ name, value }) => [name === 'theme' || name === 'language' ? '' : name, value])
     .join(' ')
     .replace(/[^\p{L}\p{N}]+/gu, '-')

@@ -10,7 +10,6 @@ import { scales, type DocFile } from '../../picture/files/doc-format.ts';
 import {
   preparePictureExport,
   type DrawnJob,
-  type DrawnOptions,
 } from '../../picture/files/drawn/prepare-picture-export.ts';
 import {
   linkingFormats,
@@ -32,7 +31,7 @@ import { withPageTitle, needsHugoLink, picturePathAndLink } from './page-files.t
 import { painter } from '../picture/painter.ts';
 import { scenarioFromOptions, scenarioOptions } from '../simulate/scenario-options.ts';
 import { sharedTexts } from '../shared-texts.ts';
-import { choiceOption, formatNames, formatOfFile } from './view-arguments.ts';
+import { asksForDesign, choiceOption, formatNames, formatOfFile } from './view-arguments.ts';
 
 const texts = localizedTexts({
   notForCanvas: '--{other} does not work with --view canvas, which is drawn as on the canvas.',
@@ -89,7 +88,7 @@ export function canvasRenderJob(
   index: TopologyIndex,
   options: OptionValues,
   format: FileFormat,
-  { carry, reader }: Pick<DrawnOptions, 'carry'> & { readonly reader: Language },
+  reader: Language,
 ): DrawnJob {
   const theme = choiceOption(options, 'theme', pictureThemes) ?? 'light';
   const scale = choiceOption(options, 'scale', scales.map(String));
@@ -107,7 +106,7 @@ export function canvasRenderJob(
       language: reader,
       theme,
       scale: scale === undefined ? undefined : Number(scale),
-      carry,
+      carry: asksForDesign(options),
       ...(options['no-title'] === true && { title: false }),
       legend: options['no-legend'] !== true,
       addresses: options['no-addresses'] !== true,
@@ -141,6 +140,12 @@ function elementIdsOption(index: TopologyIndex, options: OptionValues, name: str
     .map((each) => resolveElement(index, each));
 }
 
+/** The files of one `render` call. Without `-o`, there is one text file, which is printed. */
+export interface Rendered {
+  readonly files: readonly (OutputFile & { readonly format: FileFormat | 'csv' })[];
+  readonly notes: DocFile['notes'];
+}
+
 /**
  * Renders the canvas view into files. A page format such as Markdown gives the page and the SVG
  * that it links to.
@@ -150,11 +155,11 @@ export async function drawCanvas(
   format: DrawnFormat | LinkingFormat,
   job: DrawnJob,
   output: string | undefined,
-): Promise<{ readonly files: readonly OutputFile[]; readonly notes: DocFile['notes'] }> {
+): Promise<Rendered> {
   const linking = linkingFormats.find((each) => each === format);
   if (linking === undefined) {
     const { content, notes } = await renderPictureFile(format as DrawnFormat, job);
-    return { files: [{ path: output ?? '-', content }], notes };
+    return { files: [{ path: output ?? '-', content, format }], notes };
   }
   if (output === undefined) {
     throw new CliError(
@@ -171,8 +176,9 @@ export async function drawCanvas(
       {
         path: output,
         content: withPageTitle(linking, output, job.heading, imageEmbedLine(linking, job, link)),
+        format,
       },
-      { path: picture, content },
+      { path: picture, content, format: 'svg' },
     ],
     notes,
   };

@@ -14,8 +14,10 @@ import { carriedPrefix } from './carried-word.ts';
  */
 export function encodeTopology(topology: Topology): string {
   const document: unknown = JSON.parse(writeDocument(publishableDesign(topology)));
-  return (
-    carriedPrefix +
-    base64urlnopad.encode(deflateSync(strToU8(JSON.stringify(document)), { level: 9 }))
-  );
+  return carriedPrefix + deflateToBase64Url(JSON.stringify(document));
+}
+
+/** Packs a text for `inflateBase64Url`. */
+export function deflateToBase64Url(text: string): string {
+  return base64urlnopad.encode(deflateSync(strToU8(text), { level: 9 }));
 }

@@ -1,7 +1,7 @@
 export interface Embedded {
   /** URL of the folder that Quorate is served from, with a trailing `/`. */
   readonly base: string;
-  /** The encoded design from `encodeTopology`. */
+  /** What the frame shows, encoded as one word. */
   readonly word: string;
   /** Name of the design. */
   readonly name: string;

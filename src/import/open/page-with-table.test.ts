@@ -96,7 +96,7 @@ it('uses a second table without addresses, also beside commands', async () => {
 });
 
 it('names only a contradicting table beside an embedded design', async () => {
-  const { out } = await runCli('render stacked-3-zones --view cluster --format mermaid');
+  const { out } = await runCli('render stacked-3-zones --view cluster --design');
   expect((await outcomeOf(withAddresses(3), fenced(out))).requests).toEqual([]);
   expect(await outcomeOf(withAddresses(2), fenced(out))).toMatchObject({
     marks: [],

@@ -12,7 +12,7 @@ export type PictureFileKind = 'png' | 'pdf' | 'svg' | 'html' | 'asciidoc';
 
 const texts = localizedTexts({
   nothing:
-    '{file} contains no Quorate design. It was made with another program or without its design, or a site or editor removed the design. Open the topology file or the original picture.',
+    '{file} contains no Quorate design. Open the design file instead. To make a picture that opens, turn on Export › Picture options › Include the design, or add --design to quorate render.',
 });
 
 const pngKeyword = 'Quorate';

@@ -3,6 +3,7 @@ import type { TextTable } from '../../locales/text-table.ts';
 export const texts = {
   menu: 'Menu',
   export: 'Export',
+  linkHint: 'The link contains the whole design, with all addresses',
   readOnly: 'Read only',
   editCopy: 'Edit a copy',
   empty: 'Empty design',

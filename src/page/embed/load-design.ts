@@ -2,16 +2,22 @@ import { message, type Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { parseStoredDesign } from '../../design/persistence/own-text.ts';
 import { encodedDesignInLink } from '../../design/share/design-in-link.ts';
+import {
+  decodeSnapshot,
+  snapshotPrefix,
+  type EmbedSnapshot,
+} from '../platform/embed/embed-snapshot.ts';
 import { texts } from './texts.ts';
 import { carriedPrefix, inflateBase64Url } from '../../design/persistence/carried-word.ts';
 
 export type Loaded =
   | { readonly ok: true; readonly topology: Topology }
+  | { readonly ok: true; readonly snapshot: EmbedSnapshot }
   | { readonly ok: false; readonly message: Message };
 
 const maxBytes = 20_000_000;
 
-/** Loads the design for the page: from the fragment of the URL, or from the file at `src`. */
+/** Loads what the page shows: a snapshot or design from the URL's fragment, or the file at `src`. */
 export async function loadDesign(hash: string, src: string | null): Promise<Loaded> {
   const word = encodedDesignInLink(hash);
   if (word !== undefined) return readSharedDesign(word);
@@ -19,6 +25,8 @@ export async function loadDesign(hash: string, src: string | null): Promise<Load
     ok: false,
     message: message(text, { src: src ?? '', ...data }),
   });
+  const snapshot = hash.startsWith(`#${snapshotPrefix}`) && decodeSnapshot(hash.slice(1));
+  if (snapshot) return { ok: true, snapshot };
   if (src === null) return failure(texts.none);
   const url = parseUrl(src);
   if (url?.origin !== location.origin) return failure(texts.foreign);

@@ -2,41 +2,26 @@
 /* oxlint-disable jsx-a11y/no-noninteractive-element-interactions -- zoom and pan, besides the buttons */
 import { Maximize, Minus, Plus } from 'lucide-react';
 import { memo, useMemo, useRef, type KeyboardEvent, type ReactNode } from 'react';
-import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { kindNames } from '../../design/model/wording/kind-names.ts';
 import { pictureColours } from '../../picture/drawn/colours.ts';
-import { drawPictureWithBoxes, type DrawnDesign } from '../../picture/drawn/draw-picture.ts';
+import type { EmbedDrawing, EmbedLook } from '../platform/embed/embed-drawing.ts';
 import { useMedia } from '../platform/react/media.ts';
 import { svgNode } from '../platform/react/svg-node.ts';
 import { cx } from '../ui/cx.ts';
 import { SeverityIcon } from '../ui/severity-icon.tsx';
 import hidden from '../ui/visually-hidden.module.css';
-import {
-  badgesOf,
-  elementsForScreenReaders,
-  type SeverityBadge,
-  type ListedElement,
-  type Severities,
-} from './elements.ts';
 import styles from './embed.module.css';
 import { severityTexts, texts, type Translator } from './texts.ts';
 import { usePan } from './use-pan.ts';
 import { usePanZoomView } from './use-pan-zoom-view.ts';
 
-/**
- * The picture's width on a phone in portrait. A narrow picture is scaled down less, so its text is
- * larger.
- */
-const uprightWidth = 400;
 const zoomStep = 1.2;
 /** Distance that an arrow key moves the drawing, in CSS pixels. */
 const panStep = 60;
 
 export interface PictureProps {
-  readonly index: TopologyIndex;
   readonly title: string;
   readonly theme: 'light' | 'dark';
-  readonly severities: Severities;
+  readonly draw: (look: EmbedLook) => EmbedDrawing;
   readonly speech: Translator;
 }
 
@@ -44,30 +29,16 @@ export interface PictureProps {
  * A read-only picture of the design. Pan by dragging or arrow keys, zoom by keys, buttons, pinch or
  * wheel.
  */
-export function EmbeddedPicture({
-  index,
-  title,
-  theme,
-  severities,
-  speech,
-}: PictureProps): ReactNode {
-  const { pick, language } = speech;
+export function EmbeddedPicture({ title, theme, draw, speech }: PictureProps): ReactNode {
+  const { pick } = speech;
   const frame = useRef<HTMLElement>(null);
-  const upright = useMedia('(width < 600px) and (orientation: portrait)');
-  const { picture, areas } = useMemo(
-    () =>
-      drawPictureWithBoxes(index, {
-        language,
-        theme,
-        title: false,
-        ...(upright && { width: uprightWidth }),
-      }),
-    [index, language, theme, upright],
+  const isUpright = useMedia('(width < 600px) and (orientation: portrait)');
+  const { picture, shapes, badges } = useMemo(
+    () => draw({ theme, isUpright }),
+    [draw, theme, isUpright],
   );
   const { width, height } = picture.attributes;
   const { view, move, zoom, showAll } = usePanZoomView(frame, Number(width), Number(height));
-  const elements = useMemo(() => elementsForScreenReaders(index), [index]);
-  const badges = useMemo(() => badgesOf(areas, severities), [areas, severities]);
   const dragging = usePan(frame, move, zoom);
   const handlePanZoomKey = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
@@ -110,7 +81,7 @@ export function EmbeddedPicture({
           }
         >
           <Drawing picture={picture} />
-          <Elements elements={elements} areas={areas} severities={severities} speech={speech} />
+          <Elements shapes={shapes} speech={speech} />
           <Badges badges={badges} />
         </div>
       </section>
@@ -129,40 +100,22 @@ export function EmbeddedPicture({
 }
 
 /** Hidden from screen readers, which read the list of elements. */
-const Drawing = memo(function Drawing({ picture }: Pick<DrawnDesign, 'picture'>): ReactNode {
+const Drawing = memo(function Drawing({ picture }: Pick<EmbedDrawing, 'picture'>): ReactNode {
   return <div aria-hidden>{svgNode(picture)}</div>;
 });
 
-interface ElementsProps {
-  readonly elements: readonly ListedElement[];
-  readonly areas: DrawnDesign['areas'];
-  readonly severities: Severities;
-  readonly speech: Translator;
-}
+type ElementsProps = Pick<EmbedDrawing, 'shapes'> & Pick<PictureProps, 'speech'>;
 
 /** The list for screen readers. Each element is where the picture shows it. */
-const Elements = memo(function Elements(props: ElementsProps): ReactNode {
-  const { elements, areas, severities, speech } = props;
-  const { pick } = speech;
+const Elements = memo(function Elements({ shapes, speech: { pick } }: ElementsProps): ReactNode {
   return (
     <ul className={styles['elements']} aria-label={pick(texts.elements)}>
-      {elements.map(({ id, kind, name, address }) => {
-        const area = areas.get(id);
-        const severity = severities.get(id);
-        const words = [
-          pick(kindNames[kind]),
-          name,
-          address === '' ? pick(texts.noAddress) : address,
-          severity && pick(severityTexts[severity]),
-        ];
+      {shapes.map(({ area: { x, y, width, height }, kind, label, severity }) => {
+        const words = [kind, label, severity && pick(severityTexts[severity])];
+        const text = words.filter(Boolean).join(' ');
         return (
-          <li
-            key={id}
-            title={pick(kindNames[kind])}
-            className={area === undefined ? hidden['hidden'] : undefined}
-            style={area && { left: area.x, top: area.y, width: area.width, height: area.height }}
-          >
-            <span className={hidden['hidden']}>{words.filter(Boolean).join(' ')}</span>
+          <li key={`${x} ${y} ${text}`} title={kind} style={{ left: x, top: y, width, height }}>
+            <span className={hidden['hidden']}>{text}</span>
           </li>
         );
       })}
@@ -170,7 +123,7 @@ const Elements = memo(function Elements(props: ElementsProps): ReactNode {
   );
 });
 
-function Badges({ badges }: { readonly badges: readonly SeverityBadge[] }): ReactNode {
+function Badges({ badges }: Pick<EmbedDrawing, 'badges'>): ReactNode {
   return badges.map(({ area: { x, y, width }, severity }) => (
     <span key={`${x} ${y}`} className={styles['badge']} style={{ left: x + width, top: y }}>
       <SeverityIcon severity={severity} size={14} />

@@ -1,5 +1,5 @@
 /*
- * Shows a design in any web page: `<quorate-diagram data="quorate1:…">` or
+ * Shows a design in any web page: `<quorate-diagram data="picture1:…">` or
  * `<quorate-diagram src="…">`.
  * It creates an iframe with the embed page that is next to this script, so the two pages cannot
  * access each other. This file has no imports, because other sites load it directly.

@@ -40,8 +40,11 @@ const preferencesSchema = z.object({
       notes: true,
     },
   ),
-  /** Whether copied and downloaded diagrams contain the design, so that Quorate can open them. */
-  carryDesign: z.catch(z.boolean(), true),
+  /**
+   * Whether exported pictures and documents include the design, or a link with it. Do not name it
+   * `carryDesign`: browsers have stored that key as true without the user's choice.
+   */
+  includeDesign: z.catch(z.boolean(), false),
   /** The zip that Files shows, that Hosts asks the values for, and that “Download zip” writes. */
   download: z.catch(z.enum(['configs', 'installer']), 'configs'),
   /** Ids of the actions chosen in the command palette, newest first. */

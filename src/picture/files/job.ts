@@ -37,10 +37,10 @@ export function prepareMermaidExport(
   painter: Painter,
 ): DocJob {
   const { topology } = index;
-  const options = viewOptions(index, viewOf(view), asked);
+  const { carried, notes } = designToEmbed(topology, carry);
+  const options = viewOptions(index, viewOf(view), { ...asked, onlyShown: carried === undefined });
   const { language } = options;
   const titled = { ...options, caption: noTitle ? undefined : captionOf(index, { language }) };
-  const { carried, notes } = designToEmbed(topology, carry);
   const { shownText, withShownTexts } = shownDesign(index, options.addresses !== 'none');
   return {
     title: `${shownText(topology.metadata.name)} · ${inLanguage(viewOf(view).title, language)}`,

@@ -122,7 +122,7 @@ async function downloadReview({ document, session }: Workspace, language: Langua
 async function copyMermaid(workspace: Workspace): Promise<void> {
   const { notify, set } = workspace.session.getState();
   const text = import('../../platform/drawing/mermaid-panel-state.ts').then(({ mermaidToCopy }) =>
-    mermaidToCopy(workspace),
+    mermaidToCopy(workspace, 'design'),
   );
   try {
     await writeClipboard(text);

@@ -30,10 +30,11 @@ export async function downloadDesignDocument(
   const { language, notify } = session.getState();
   try {
     const page = await runJob('documentPage', { topology, language });
-    const carry = format === 'html' && preferences.getState().carryDesign;
-    const { carried, notes } = designToEmbed(topology, carry);
+    const { includeDesign } = preferences.getState();
+    const { carried, notes } = designToEmbed(topology, includeDesign && format === 'html');
     const [extension, type] = fileTypes[format];
-    const text = designPageFile(format, page, documentFooterOf(topology, language), carried?.word);
+    const footer = documentFooterOf(topology, language, includeDesign);
+    const text = designPageFile(format, page, footer, carried?.word);
     saveFile(`${await downloadName(topology, language)}.${extension}`, text, type);
     for (const note of notes) notify('warning', note);
   } catch (error) {

@@ -25,7 +25,7 @@ export function CopyMermaidButton({ isNext }: { readonly isNext: boolean }): Rea
   }, [copies]);
   const copy = async (): Promise<void> => {
     try {
-      await writeClipboard(mermaidToCopy(workspace));
+      await writeClipboard(mermaidToCopy(workspace, 'panel'));
       setCopies((count) => count + 1);
       announce(t('copied'));
     } catch {

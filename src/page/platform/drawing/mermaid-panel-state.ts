@@ -56,8 +56,14 @@ export function trimmedDiagramText({ text }: Diagram): string {
   return text.trimEnd();
 }
 
-/** Returns the text of the Mermaid panel as its button “Copy” gives it, even if the panel is closed. */
-export function mermaidToCopy({ document, session, preferences }: Workspace): string {
+/**
+ * The Mermaid text of the present design, with the view and options of the Mermaid panel.
+ * @param source `panel` gives the text exactly as the panel shows it, which can be an unapplied draft
+ */
+export function mermaidToCopy(
+  { document, session, preferences }: Workspace,
+  source: 'design' | 'panel',
+): string {
   const { designId, topology } = document.getState();
   const {
     mermaidComponents,
@@ -76,8 +82,9 @@ export function mermaidToCopy({ document, session, preferences }: Workspace): st
     components: mermaidComponents,
     addresses: mermaidAddresses,
     direction: mermaidDirections[view],
+    onlyShown: source === 'design',
   };
-  const draft = work?.drafts?.[view];
+  const draft = source === 'panel' ? work?.drafts?.[view] : undefined;
   const text = draft
     ? withoutVerdict(draft.text)
     : downgradeForOldMermaid(trimmedDiagramText(drawViewWithPanelOptions(index, view, options)));

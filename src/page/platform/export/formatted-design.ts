@@ -16,18 +16,23 @@ import { svgToPng } from '../drawing/svg-to-png.ts';
 export async function formattedDesign(
   topology: Topology,
   language: Language,
+  includeDesign: boolean,
 ): Promise<ReturnType<typeof pageForClipboard>> {
   const page = await runJob('documentPage', { topology, language });
   const made = await svgToPng(page.picture.svg, pictureColours.light.ground, 2);
   if (!made.ok) throw new PictureError(made.message);
   const png = `data:image/png;base64,${base64.encode(new Uint8Array(await made.png.arrayBuffer()))}`;
-  return pageForClipboard(page, png, documentFooterOf(topology, language));
+  return pageForClipboard(page, png, documentFooterOf(topology, language, includeDesign));
 }
 
-/** Today's date, and a link that opens the design if readers can reach this page. */
-export function documentFooterOf(topology: Topology, language: Language): PageFoot {
+/** Today's date. With `includeDesign`, also a link to the design if readers can reach this page. */
+export function documentFooterOf(
+  topology: Topology,
+  language: Language,
+  includeDesign = false,
+): PageFoot {
   const date = new Intl.DateTimeFormat(language === 'en' ? 'en-GB' : language, {
     dateStyle: 'long',
   }).format();
-  return { date, link: designLink(topology, language) };
+  return { date, link: includeDesign ? designLink(topology, language) : undefined };
 }

@@ -1,24 +1,51 @@
-import type { Language } from '../../../design/model/message.ts';
+import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { languages, message, type Language, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { embedIframeHtml } from '../../../design/share/embed-iframe-html.ts';
 import { isLocalOnlyUrl } from '../../../design/share/own-computer.ts';
-import { shareLink } from '../../../design/share/share-link.ts';
+import { longestLink, shareLink } from '../../../design/share/share-link.ts';
+import { loadTranslations } from '../../../locales/load-translations.ts';
+import { shownDesign } from '../../../picture/shown-design.ts';
 import { folderAddress, pageAddress } from '../browser/page-address.ts';
+import type { EmbedParts } from '../embed/embed-drawing.ts';
+import { encodeSnapshot } from '../embed/encode-snapshot.ts';
+import { runJob } from '../jobs/client.ts';
 import { shownTitle } from './shown-title.ts';
 
-/** The link to a design or the code that embeds it, or why there is none. */
-export function shareLinkOrEmbedCode(
-  topology: Topology,
-  what: 'link' | 'embed',
-  language: Language,
-) {
+const tooLong = {
+  en: 'The picture is too large for embed code. Download it, and put the file into your page.',
+};
+
+/** A link or embed code to copy, or why there is none. */
+export type TextToShare =
+  | {
+      readonly ok: true;
+      readonly text: string;
+      readonly long?: boolean;
+      readonly isOnlyHere?: boolean;
+      readonly notes?: readonly Message[];
+    }
+  | { readonly ok: false; readonly message: Message };
+
+export function linkToShare(topology: Topology): TextToShare {
   const link = shareLink(topology, pageAddress());
-  if (!link.ok) return link;
-  const { url } = link;
-  const word = url.slice(url.indexOf('#') + 1);
-  const text =
-    what === 'link'
-      ? url
-      : embedIframeHtml({ base: folderAddress(), word, name: shownTitle(topology, language) });
-  return { ...link, text, isOnlyHere: isLocalOnlyUrl(url) };
+  return link.ok ? { ...link, text: link.url, isOnlyHere: isLocalOnlyUrl(link.url) } : link;
+}
+
+/** The HTML of a frame with the picture and the verdict of a design. It lacks the design itself. */
+export async function embedCode(
+  topology: Topology,
+  language: Language,
+  parts: EmbedParts,
+): Promise<TextToShare> {
+  const [assessment] = await Promise.all([
+    runJob('assess', { topology, revision: 0 }),
+    ...languages.map(loadTranslations),
+  ]);
+  const word = encodeSnapshot(topology, assessment, parts);
+  if (word.length > longestLink)
+    return { ok: false, message: message(tooLong) };
+  const { shownText } = shownDesign(indexTopology(topology), parts.addresses !== false);
+  const name = shownText(shownTitle(topology, language));
+  return { ok: true, text: embedIframeHtml({ base: folderAddress(), word, name }) };
 }

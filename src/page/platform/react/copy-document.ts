@@ -9,7 +9,7 @@ const texts = localizedTexts({
 
 /** Copies the design as formatted text, and reports the result. Call it directly in a handler. */
 export async function copyDocument(
-  { document, session }: Workspace,
+  { document, session, preferences }: Workspace,
   language: Language,
 ): Promise<void> {
   const { topology } = document.getState();
@@ -17,7 +17,7 @@ export async function copyDocument(
   try {
     await writeHtmlToClipboard(
       import('../export/formatted-design.ts').then(({ formattedDesign }) =>
-        formattedDesign(topology, language),
+        formattedDesign(topology, language, preferences.getState().includeDesign),
       ),
     );
     notify('ok', message(texts.copied));

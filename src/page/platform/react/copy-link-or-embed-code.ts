@@ -4,7 +4,9 @@ import type { Workspace } from './workspace.tsx';
 
 const texts = localizedTexts({
   link: 'Link copied. It contains the whole design, and no server stores it.',
-  embed: 'Embed code copied. It does not follow later changes of the design.',
+  embed:
+    'Embed code copied. It holds only the picture and the verdict, and does not follow later changes.',
+  failed: 'Nothing was copied: {error}. Try again.',
   long: 'Link copied ({length} characters). Some chat and mail programs cut links after 2,000. Test the link where you paste it, or send the design file from Export.',
   linkOnlyHere:
     'Link copied. It works only on this computer, where Quorate runs. Send others the design file or a picture from Export.',
@@ -12,13 +14,22 @@ const texts = localizedTexts({
 
 /** Copies the link to the design, or the code that embeds it. Call it directly in a handler. */
 export async function copyLinkOrEmbedCode(
-  { document, session }: Workspace,
+  { document, session, preferences }: Workspace,
   what: 'link' | 'embed',
 ): Promise<void> {
   const { notify, set, language } = session.getState();
-  const making = import('../export/share-link-or-embed-code.ts').then(({ shareLinkOrEmbedCode }) =>
-    shareLinkOrEmbedCode(document.getState().topology, what, language),
-  );
+  const { topology } = document.getState();
+  const { addresses, notes, workers, legend, ports } = preferences.getState().drawnPicture;
+  const making = import('../export/share-link-or-embed-code.ts')
+    .then(({ embedCode, linkToShare }) =>
+      what === 'link'
+        ? linkToShare(topology)
+        : embedCode(topology, language, { addresses, notes, workers, legend, ports }),
+    )
+    .catch((error: unknown) => {
+      const reason = message(texts.failed, { error: String(error) });
+      return { ok: false, message: reason } as const;
+    });
   const isCopied = await writeClipboard(
     making.then((made) => (made.ok ? made.text : Promise.reject(new Error('no link')))),
   ).then(
@@ -34,10 +45,10 @@ export async function copyLinkOrEmbedCode(
     set({ dialog: { id: 'copy-by-hand', text: made.text } });
   } else if (made.isOnlyHere) {
     notify('warning', message(texts.linkOnlyHere));
-  } else if (made.long && what === 'link') {
+  } else if (made.long) {
     notify('warning', message(texts.long, { length: made.text.length }));
   } else {
     notify('ok', message(texts[what]));
   }
-  for (const note of made.notes) notify('warning', note);
+  for (const note of made.notes ?? []) notify('warning', note);
 }

@@ -51,11 +51,11 @@ export function usePictureExport<Format extends FileFormat>(
 
   const createFile = async (format: Format | 'png'): Promise<PageDocFile | undefined> => {
     const { notify } = session.getState();
-    const { carryDesign } = preferences.getState();
+    const { includeDesign } = preferences.getState();
     setBusy(format);
     try {
       const { topology } = document.getState();
-      const file = await makeFile(topology, format, { carry: carryDesign });
+      const file = await makeFile(topology, format, { carry: includeDesign });
       for (const lack of file.lacks) notify('warning', lack);
       return file;
     } catch (error) {

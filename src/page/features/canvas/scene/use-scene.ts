@@ -37,7 +37,7 @@ import { buildCanvasLinks, type CanvasLink } from './links.ts';
 import { createCachedNodeMaker, buildCanvasNodes } from './nodes.ts';
 import type { CanvasNode } from './node-types.ts';
 import { previewCommands, withoutMemberCountMarks, type Mark } from './preview.ts';
-import { createDiagnosticMarks } from './severities.ts';
+import { createDiagnosticMarks } from '../../../store/severities.ts';
 import { dimLinks } from './with-focus.ts';
 import { useShapeDescriptions, type Say } from './use-shape-descriptions.ts';
 import type { Unsure } from './unsure.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Severity } from '../../../../verdict/diagnostics/diagnostic.ts';
+import type { Severity } from '../../verdict/diagnostics/diagnostic.ts';
 import { createDiagnosticMarks, diagnosticCounts, severitiesByElement } from './severities.ts';
 
 const diagnostic = (shownAs: Severity, first: string, ...others: string[]) => ({

@@ -1,5 +1,5 @@
-import { severities, type Severity } from '../../../../verdict/diagnostics/diagnostic.ts';
-import type { ExplainedDiagnostic } from '../../../store/assessment.ts';
+import { severities, type Severity } from '../../verdict/diagnostics/diagnostic.ts';
+import type { ExplainedDiagnostic } from './assessment.ts';
 
 type ShownProblem = Pick<ExplainedDiagnostic, 'shownAs' | 'targets'>;
 
