@@ -43,8 +43,7 @@ export async function embedCode(
     ...languages.map(loadTranslations),
   ]);
   const word = encodeSnapshot(topology, assessment, parts);
-  if (word.length > longestLink)
-    return { ok: false, message: message(tooLong) };
+  if (word.length > longestLink) return { ok: false, message: message(tooLong) };
   const { shownText } = shownDesign(indexTopology(topology), parts.addresses !== false);
   const name = shownText(shownTitle(topology, language));
   return { ok: true, text: embedIframeHtml({ base: folderAddress(), word, name }) };
