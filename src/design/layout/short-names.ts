@@ -14,7 +14,7 @@ const withoutSuffix = (name: string): string =>
   name.slice(0, name.length - dnsSuffixOf(name).length);
 
 /** The DNS suffixes that several hosts share and without which their names are still unique. */
-const sharedDnsSuffixes = memoizeWeak((hosts: readonly Host[]): readonly string[] => {
+export const sharedDnsSuffixes = memoizeWeak((hosts: readonly Host[]): readonly string[] => {
   const names = hosts.map(({ name }) => name);
   if (!names.some((name) => name.includes('.'))) return [];
   const alike = groupBy(names, withoutSuffix);

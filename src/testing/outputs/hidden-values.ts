@@ -40,7 +40,11 @@ export function withTracedValues(design: Topology): Topology {
     failureDomains: design.failureDomains.map((each) => ({ ...each, name: next() })),
     hosts,
     components: [
-      ...design.components,
+      // An imported list gives the components the names of their hosts.
+      ...design.components.map((each) => ({
+        ...each,
+        name: hosts.find(({ id }) => id === each.host)?.name ?? each.name,
+      })),
       ...workers.map((worker) => ({ ...worker, kind: 'worker' as const, name: next() })),
     ],
     etcdClusters: design.etcdClusters.map((each) => ({ ...each, backupTarget: `nas:/${next()}` })),
