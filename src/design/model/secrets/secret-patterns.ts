@@ -55,6 +55,12 @@ const patterns: readonly Pattern[] = [
     text: /(?<=^(?!sftp:)[\w.%-]{1,200}:)(?!\$\w+@|\*+@)[^\s/<>{}]{1,200}(?=@[\w.-]{1,253}[:/])(?!@sha\d+:)/g,
   },
   {
+    // `password is Herbst2025`. Without a colon, only a word with both cases and a digit counts.
+    kind: 'password',
+    mark: 'passw|pw|kennwort',
+    text: /(?<=\b(?:[Pp]ass(?:wor[dt]|wd)|[Pp]wd?|PWD?|Kennwort)(?: ist?)?:? )(?=\S{0,99}[a-z])(?=\S{0,99}[A-Z])(?=\S{0,99}\d)(?![$/<{]|\w+:\/\/)[!-~]{6,200}/g,
+  },
+  {
     // `密码：hunter2`. Chinese after the colon is a sentence, such as “见保险柜”.
     kind: 'password',
     mark: '密码|口令',

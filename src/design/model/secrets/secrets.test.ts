@@ -94,6 +94,9 @@ describe('maskSecrets', () => {
     ['root pwd: $ecret!', 'root pwd: ***'],
     ['iLO 密码：hunter2!，请勿外传', 'iLO 密码：***，请勿外传'],
     ['口令是 hunter2', '口令是 ***'],
+    ['root password is Herbst2025x, ask ops', 'root password is *** ask ops'],
+    ['BMC pw Fruehling77', 'BMC pw ***'],
+    ['Passwort: Geheim123x', 'Passwort: ***'],
     ['password：hunter2。完', 'password：***。完'],
     ['use --oidc-client-secret=SuperGeheim here', 'use --oidc-client-secret=*** here'],
     ['https://nas/?key=a&token=Geheim', 'https://nas/?key=a&token=***'],
@@ -106,6 +109,7 @@ describe('maskSecrets', () => {
 
   it.each([
     'Password: see the vault',
+    'password rotation every 90 days, password in vault01.example.org, password policy-2025',
     '密码：见保险柜',
     'password: ${BMC_PASSWORD}, passphrase: /run/secrets/key',
     'Secret: kubeadm-certs, ssh key: ed25519',
