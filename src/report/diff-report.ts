@@ -36,7 +36,7 @@ export interface ComparedDesigns {
   };
   /** Notes on what the comparison did not cover. */
   readonly limits?: readonly Message[];
-  /** Present only if `after` is an export that is out of date. Says so, and how to renew it. */
+  /** Present only if `after` is an export that is out of date or edited, and says so. */
   readonly stale?: Message;
 }
 

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
@@ -22,7 +22,7 @@ it('does not pass a health check that no master meets', async () => {
   const file = 'c/hosts/lb-1/etc/haproxy/haproxy.cfg';
   writeFileSync(file, readFileSync(file, 'utf8').replace('expect status 200', 'expect status 500'));
   expect(await runCli('diff stacked-3-zones c')).toMatchObject({
-    status: 2,
+    status: 1,
     out: expect.stringContaining('may not meet'),
   });
   expect((await runCli(`import ${file} -o c.json`)).out).toMatch(/^Incomplete/);
@@ -96,4 +96,15 @@ it('takes a password that the export removed as no difference, but a new one as 
     status: 1,
     out: expect.stringContaining('http://me:***@proxy:3128 → http://me:***@proxy:3128'),
   });
+});
+
+it('fails for an export with an edited or missing file that no setting shows', async () => {
+  await runCli('export stacked-3-zones -o damaged');
+  const folder = 'damaged/hosts/master-1/etc';
+  writeFileSync(`${folder}/nftables.d/k8s-ha-master.nft`, '');
+  rmSync(`${folder}/sysctl.d/90-k8s.conf`);
+  const { status, out } = await runCli('diff stacked-3-zones damaged');
+  expect(status).toBe(1);
+  expect(out).toMatch(/k8s-ha-master\.nft.*90-k8s\.conf.* edited or removed/);
+  expect(out).not.toContain('No differences');
 });

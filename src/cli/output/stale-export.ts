@@ -17,7 +17,10 @@ import { pastablePath, quoteIfSpaced } from '../shell-path.ts';
 const texts = localizedTexts({
   stale:
     '{output} is out of date, because it was exported from another version of the design. Export again: {command}',
+  changed: '{files} {count|was|were} edited or removed after the export.',
 });
+
+const mostNamed = 10;
 
 /** Says that the export `output` is out of date, with the command that renews it from `source`. */
 export function staleExportNote(source: string, output: string): Message {
@@ -51,20 +54,33 @@ export function isFromThisVersion({ header = '' }: ExistingExport): boolean {
   return header.includes(`Quorate ${toolVersion} `);
 }
 
-/** Whether `hosts/` in `folder` has exactly the files that the export has listed, all unedited. */
-export async function hasUneditedHostFiles(
+/** The files in `hosts/` of the export in `folder` that are edited or missing. */
+export async function changedHostFiles(
+  folder: string,
+  { checksums }: ExistingExport,
+): Promise<string[]> {
+  const changed: string[] = [];
+  for (const [path, checksum] of checksums) {
+    if (!path.startsWith('hosts/')) continue;
+    const text = await readFile(join(folder, path), 'utf8').catch(() => '');
+    if (checksumOfText(text) !== checksum) changed.push(path);
+  }
+  return changed;
+}
+
+export function changedFilesNote(paths: readonly string[]): Message {
+  const files = paths.length > mostNamed ? [...paths.slice(0, mostNamed), '…'] : paths;
+  return message(texts.changed, { files, count: paths.length });
+}
+
+/** Whether `hosts/` in `folder` has a file that the export has not written. */
+export async function hasUnlistedHostFiles(
   folder: string,
   { checksums }: ExistingExport,
 ): Promise<boolean> {
   const hosts = join(folder, 'hosts');
-  if (await isFolder(hosts)) {
-    for await (const file of filesBelow(hosts))
-      if (!checksums.has(relative(folder, file).replaceAll(sep, '/'))) return false;
-  }
-  for (const [path, checksum] of checksums) {
-    if (!path.startsWith('hosts/')) continue;
-    const text = await readFile(join(folder, path), 'utf8').catch(() => '');
-    if (checksumOfText(text) !== checksum) return false;
-  }
-  return true;
+  if (!(await isFolder(hosts))) return false;
+  for await (const file of filesBelow(hosts))
+    if (!checksums.has(relative(folder, file).replaceAll(sep, '/'))) return true;
+  return false;
 }
