@@ -265,3 +265,11 @@ describe('quorate render --update', () => {
     expect(err).toContain('Set it in the first line of the block');
   });
 });
+
+it('names the picture that a block no longer uses', async () => {
+  const page = at('moved.md');
+  writeFileSync(page, '<!-- quorate: ha.topology.json view=canvas -->\n<!-- /quorate -->\n');
+  expect((await quorate('render', '--update', page)).err).not.toContain('no longer');
+  writeFileSync(page, readFileSync(page, 'utf8').replace('=canvas', '=canvas no-addresses'));
+  expect((await quorate('render', '--update', page)).err).toMatch(/no longer uses \S*ha\S*\.svg/);
+});
