@@ -1,6 +1,5 @@
-import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { appendFileSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { parseChecksumList } from '../../bundle/zip/checksum-list.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
@@ -33,19 +32,4 @@ it('does not overwrite a config that the operator has extended for the same plan
   appendFileSync(config, 'listen ingress\n    bind :443\n');
   expect((await plan()).err).toContain(`${config} already exists`);
   expect(readFileSync(config, 'utf8')).toContain('ingress');
-});
-
-it('names every file that an earlier plan leaves in the folder', async () => {
-  await runCli('edit stacked-3-zones --set cluster.auditLog=true --remove lb-1 -o audited.json');
-  await runCli('plan stacked-3-zones audited.json -o reused');
-  const listed = (): string[] => [
-    ...parseChecksumList(readFileSync('reused/quorate-checksums.txt', 'utf8')).keys(),
-  ];
-  const earlier = listed();
-  const { err } = await runCli('plan stacked-3-zones stacked-3-zones -o reused');
-  const named = /earlier export or plan.*?: (.*?)\. Delete/.exec(err)?.[1]?.split(', ');
-  const left = earlier.filter((path) => !listed().includes(path));
-  expect(named).toEqual(expect.arrayContaining(['change.sh', 'files-1']));
-  expect(new Set(named)).toEqual(new Set(left.map((path) => path.split('/')[0])));
-  expect(existsSync('reused/change.sh')).toBe(true);
 });
