@@ -4,7 +4,8 @@ import { joinWithAnd, joinWithOr } from '../../design/model/wording/join-list.ts
 import type { Site } from '../../design/site/site.ts';
 import { heading, type BlockPart } from '../../report/blocks/block.ts';
 import { inlineCode, joinSentences } from '../../report/blocks/inline.ts';
-import type { BundleFile } from '../exporter.ts';
+import { rancherFolder } from '../distribution-configs/rancher.ts';
+import type { BundleFile, ExportContext } from '../exporter.ts';
 import { containerdConfigPath, containerdDropInFolder } from '../kubernetes/containerd.ts';
 import { haproxyConfPath, haproxyUserFolder } from '../load-balancer/haproxy.ts';
 import { balancerNames, balancerServicesOn } from './balancer-steps.ts';
@@ -13,7 +14,10 @@ import type { NumberOf } from './placed-steps.ts';
 
 const texts = localizedTexts({
   title: 'Hosts that are already in use',
-  intro: 'Step {copy} replaces whole files, so take care of your own settings before you run it.',
+  intro:
+    'Step {copy} replaces whole files. It copies nothing while a host would lose a port or a VIP, or while a key of k3s or RKE2 would change. If you intend that, such as for a VIP that has moved, repeat the command with the option `--drop` that it prints.',
+  keysTitle: 'Keep your own keys',
+  keys: 'Move your own keys from `config.yaml` to a file in {folder} on that host. The copy leaves that folder alone, and its values win. To add to a list and not replace it, end the key with `+`, as in `tls-san+`.',
   sectionsTitle: 'Keep your own sections of a load balancer',
   folder:
     'Keep your own HAProxy sections, such as an ingress, in {folder}. Quorate checks that folder, but never writes to it. Before you copy, follow these steps on one load balancer at a time, and begin with a standby:',
@@ -37,27 +41,30 @@ const texts = localizedTexts({
 export const linkToHostsInUse = (): Message => linkToOperations(texts.title);
 
 export function hostsInUseSection(
-  site: Site,
+  { site, index }: ExportContext,
   written: readonly BundleFile[],
   numberOf: NumberOf,
 ): BlockPart {
+  const { installer } = index.topology.cluster;
   const hasBalancers = site.loadBalancers.some((at) => balancerServicesOn(at, written).length > 0);
   const number = numberOf('containerd');
-  return (
-    (hasBalancers || number > 0) && [
-      heading(2, texts.title),
-      message(texts.intro, { copy: numberOf('copy') }),
-      hasBalancers && ownSectionsSection(site, written),
-      number > 0 && [
-        heading(3, texts.containerdTitle),
-        message(texts.containerd, {
-          file: inlineCode(containerdConfigPath),
-          dropIn: inlineCode(`${containerdDropInFolder}/NAME.toml`),
-          number,
-        }),
-      ],
-    ]
-  );
+  return [
+    heading(2, texts.title),
+    message(texts.intro, { copy: numberOf('copy') }),
+    hasBalancers && ownSectionsSection(site, written),
+    (installer === 'k3s' || installer === 'rke2') && [
+      heading(3, texts.keysTitle),
+      message(texts.keys, { folder: inlineCode(`${rancherFolder(installer)}/config.yaml.d/`) }),
+    ],
+    number > 0 && [
+      heading(3, texts.containerdTitle),
+      message(texts.containerd, {
+        file: inlineCode(containerdConfigPath),
+        dropIn: inlineCode(`${containerdDropInFolder}/NAME.toml`),
+        number,
+      }),
+    ],
+  ];
 }
 
 function ownSectionsSection(site: Site, written: readonly BundleFile[]): BlockPart {

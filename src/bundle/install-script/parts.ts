@@ -1,6 +1,7 @@
 import { defineFunction, shellComments } from '../../format/shell.ts';
 import { firewallFolder } from '../network/firewall.ts';
 import { hostNeeds } from '../checks/host-requirements.ts';
+import { lossFunctions } from '../shell/losses.ts';
 import { replacedFilesFolder } from '../shell/remote.ts';
 
 /** This file has the shell functions that every host's `install.sh` calls, as lines of POSIX sh. */
@@ -8,15 +9,18 @@ import { replacedFilesFolder } from '../shell/remote.ts';
 const scriptStart: readonly string[] = [
   'dry_run=no only_check=no differs=no',
   ...defineFunction('read_options', [
-    'case ${1:-} in',
-    '    "") ;;',
-    '    --dry-run) dry_run=yes ;;',
-    '    --check) dry_run=yes only_check=yes ;;',
-    '    *)',
-    '        echo "usage: install.sh [--dry-run | --check]" >&2',
-    '        exit 2',
-    '        ;;',
-    'esac',
+    'while [ -n "${1:-}" ]; do',
+    '    case $1 in',
+    '        --dry-run) dry_run=yes ;;',
+    '        --check) dry_run=yes only_check=yes ;;',
+    '        --drop) drop=${2:?--drop needs a list}; shift ;;',
+    '        *)',
+    '            echo "usage: install.sh [--dry-run | --check] [--drop LIST]" >&2',
+    '            exit 2',
+    '            ;;',
+    '    esac',
+    '    shift',
+    'done',
   ]),
   'say() { echo "install.sh: $*"; }',
   'die() {',
@@ -32,6 +36,14 @@ const scriptStart: readonly string[] = [
 const checkHost = defineFunction('check_host', [
   '[ "$(id -u)" -eq 0 ] || die "must run as root"',
   ...hostNeeds.name,
+]);
+
+const refuseLosses = defineFunction('refuse_losses PATH...', [
+  '[ "$only_check" = no ] || return 0',
+  'for path; do find_losses "$path" ".$path" >&2; done',
+  '[ -n "$losses" ] || return 0',
+  'say "nothing was changed. To keep these, add them to the files in this folder, or see “Can these load balancers serve my ingress?” in the manual" >&2',
+  'die "if you want to lose them all, run this on $host: sh $PWD/install.sh --drop ${drop:+$drop,}$losses"',
 ]);
 
 /**
@@ -181,6 +193,8 @@ const end = defineFunction('finish', [
 export const commonFunctions: readonly string[] = [
   ...scriptStart,
   ...checkHost,
+  ...lossFunctions,
+  ...refuseLosses,
   ...checkNetwork,
   ...stage,
   ...endOfCheck,

@@ -19,6 +19,8 @@ import {
   onAll,
   onHost,
   retryCommand,
+  runOnHosts,
+  uploadHostFolders,
   vrrpPasswordFile,
 } from '../shell/remote.ts';
 import { stepCommands, failureHint, stepText, type StepItem } from '../shell/step.ts';
@@ -54,6 +56,15 @@ export const loadBalancerStep: MakeStep = (context, written) => {
     role: 'balancers',
     run: [
       ...createVrrpPassword(hosts.filter((at) => usesVrrpPassword(at, written))),
+      // No host changes before all have passed their checks, which find a lost port or VIP.
+      ...(hosts.length > 1
+        ? [
+            stepCommands(
+              uploadHostFolders(hosts),
+              runOnHosts(hosts, './$host/install.sh --dry-run >/dev/null'),
+            ),
+          ]
+        : []),
       ...(holder === undefined
         ? [stepCommands(...installInParallel(hosts))]
         : [

@@ -1,0 +1,192 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { buildDesignBundle } from '../../src/bundle/design-bundle.ts';
+import type { Topology } from '../../src/design/model/topology.ts';
+import { readmeSteps } from '../../src/testing/outputs/readme-steps.ts';
+import {
+  behindPair,
+  designOf,
+  designs,
+  playbookStep,
+  typed,
+  unpackConfigFiles,
+} from './config-files.ts';
+import { describeWith } from './tools.ts';
+
+const haproxy = '/etc/haproxy/haproxy.cfg';
+const keepalived = '/etc/keepalived/keepalived.conf';
+const k3s = '/etc/rancher/k3s/config.yaml';
+const ingress = 'frontend api\n bind *:6443\nfrontend ingress\n bind *:80,[::]:443 ssl # web\n';
+const copy = typed('sh tools/copy.sh');
+
+function write(file: string, text: string): void {
+  mkdirSync(path.dirname(file), { recursive: true });
+  writeFileSync(file, text);
+}
+
+/** Unpacks a design, and gives the host `name` these files. */
+function hostInUse(design: Topology, name: string, files: Readonly<Record<string, string>>) {
+  const unpacked = unpackConfigFiles(design);
+  const fileOn = (file: string): string => `${unpacked.root}/hosts/${name}${file}`;
+  for (const [file, text] of Object.entries(files)) write(fileOn(file), text);
+  return {
+    ...unpacked,
+    fileOn,
+    isWhole: () =>
+      Object.entries(files).every(([file, text]) => readFileSync(fileOn(file), 'utf8') === text),
+  };
+}
+
+function withNginx(): Topology {
+  const design = designOf(behindPair());
+  for (const each of design.components) if (each.kind === 'load-balancer') each.software = 'nginx';
+  return design;
+}
+
+const kubeVip = '/var/lib/rancher/k3s/server/manifests/kube-vip.yaml';
+const cases = [
+  ['an ingress', designs['stacked etcd'], 'lb-2', { [haproxy]: ingress }, '443,80'],
+  [
+    'a second VIP in an included file',
+    designs['stacked etcd'],
+    'lb-2',
+    {
+      [keepalived]: 'include conf.d/*.conf\r\n! virtual_ipaddress {\r\n! 10.0.0.7\r\n',
+      '/etc/keepalived/conf.d/web.conf':
+        'vrrp_instance W { virtual_ipaddress { 10.0.0.100/24 dev eth0\n FD00::5 }\n unicast_peer {\n 10.0.0.8\n } }',
+    },
+    'fd00::5',
+  ],
+  [
+    'a site that NGINX includes',
+    withNginx,
+    'lb-2',
+    {
+      '/etc/nginx/nginx.conf': 'http { include /etc/nginx/own/*; }',
+      '/etc/nginx/own/wiki': 'server { listen 8443 ssl; listen [::]:8443; }',
+    },
+    '8443',
+  ],
+  [
+    'keys of k3s',
+    designs.k3s,
+    'master-3',
+    { [k3s]: 'node-name: "master-3" # same\ndata-dir: /data\ntoken: hunter2\nnode-ip: 10.9.9.9\n' },
+    'data-dir,node-ip,token',
+  ],
+  [
+    'the VIP of kube-vip',
+    designs.k3s,
+    'master-3',
+    { [kubeVip]: 'env:\n- name: vip_address\n  value: "10.0.0.99"\n- name: port\n  value: "1"\n' },
+    '10.0.0.99',
+  ],
+] as const;
+
+describeWith(['namespaces'], 'copy.sh on a host in use', () => {
+  it.each(cases)(
+    'changes no host until the operator drops %s',
+    async (_, design, name, files, losses) => {
+      const { type, printed, wrongFiles, isWhole } = hostInUse(design(), name, files);
+      const all = wrongFiles();
+      expect(await type([copy])).toBe(false);
+      expect(printed()).toMatch(new RegExp(`^${name}: /\\S+ would `));
+      expect(printed()).not.toContain('hunter2');
+      expect([wrongFiles(), isWhole()]).toEqual([all, true]);
+      expect(await type([typed('sh tools/copy.sh --drop 22')])).toBe(false);
+      const [advice = ''] = /sh tools\/copy\.sh --drop .*/.exec(printed()) ?? [];
+      expect(advice).toBe(`sh tools/copy.sh --drop ${losses}`);
+      expect((await type([typed(advice), copy])) || printed()).toBe(true);
+      expect(wrongFiles()).toEqual([]);
+    },
+  );
+
+  it('asks nothing about a section that the new file has too', async () => {
+    const { type, printed } = hostInUse(designs['stacked etcd'](), 'lb-1', { [haproxy]: ingress });
+    const add = typed(`printf 'listen web\\n bind :80\\n bind :443\\n' >>hosts/lb-1${haproxy}`);
+    expect((await type([add, copy])) || printed()).toBe(true);
+  });
+
+  it('copies to no host while one cannot be checked', async () => {
+    const { type, printed, root } = unpackConfigFiles(designs['stacked etcd']());
+    writeFileSync(`${root}/hosts/worker-1`, '');
+    expect(await type([copy])).toBe(false);
+    expect(printed()).toContain('cannot be checked: worker-1');
+    expect(existsSync(`${root}/hosts/lb-1${haproxy}`)).toBe(false);
+  });
+
+  it('refuses a file of an earlier zip, but copies one of the operator', async () => {
+    const { type, printed, root } = unpackConfigFiles(designs.RKE2());
+    const left = `${root}/zip/hosts/master-1${kubeVip}`;
+    write(left, '# Made by Quorate 0.13.0.\n');
+    expect(await type([copy])).toBe(false);
+    expect(printed()).toMatch(/^hosts\/master-1\/.*kube-vip\.yaml\n.*left from an earlier export/);
+    write(left, '# mine\n');
+    expect((await type([copy])) || printed()).toBe(true);
+    expect(existsSync(`${root}/hosts/master-1${kubeVip}`)).toBe(true);
+  });
+
+  it('leaves the nodes of a running k3s alone, and gives a new one its files', async () => {
+    const design = designs.k3s();
+    design.checks.running = true;
+    const hosts = hostInUse(design, 'master-2', { [k3s]: 'data-dir: /data\n' });
+    const { type, printed, wrongFiles, isWhole, root, readme } = hosts;
+    // A node that has only flags, and no config.
+    write(`${root}/hosts/master-1/etc/rancher/node/password`, 'x');
+    write(`${root}/hosts/master-2/etc/rancher/node/password`, 'x');
+    expect((await type([copy])) || printed()).toBe(true);
+    expect(printed()).toMatch(/Leaves \S+config\.yaml alone.*quorate plan/);
+    expect(isWhole()).toBe(true);
+    expect(wrongFiles().toSorted()).toEqual(
+      ['master-1', 'master-2'].flatMap((name) => [name + k3s, name + kubeVip]),
+    );
+    expect(existsSync(`${root}/zip/hosts/master-1/first-start.yaml`)).toBe(false);
+    const joins = readmeSteps(readme).filter(({ block }) => block?.includes('get.k3s.io'));
+    const onNode = joins.find(({ hosts: names }) => names.includes('master-2'))!;
+    expect(await type([{ ...onNode, hosts: ['master-2'] }])).toBe(false);
+    expect(printed()).toContain('k3s has run on this host already');
+  });
+});
+
+describeWith(['namespaces', 'nginx'], 'copy.sh on a fresh host', () => {
+  it('asks nothing about the stock site of NGINX, until it is edited', async () => {
+    const site = '/etc/nginx/sites-available/default';
+    expect(readFileSync(site, 'utf8')).toContain('listen 80');
+    const { type, printed } = unpackConfigFiles(withNginx());
+    expect(await type([typed(`echo '# ours' >>${site}`, 'lb-2'), copy])).toBe(false);
+    expect(printed().match(/.* would .*/g)).toEqual([
+      'lb-2: /etc/nginx/nginx.conf would lose port 80',
+    ]);
+  });
+});
+
+describeWith(['namespaces', 'ansible-inventory'], 'Ansible on a host in use', () => {
+  it('changes no host until the operator drops the ports', async () => {
+    const design = designs['stacked etcd']();
+    const { type, printed, wrongFiles, root } = hostInUse(design, 'lb-2', { [haproxy]: ingress });
+    const all = wrongFiles();
+    expect(await type([playbookStep(root, '-l lb-1,lb-2')])).toBe(false);
+    expect(printed()).toContain('would lose port 443');
+    expect(wrongFiles()).toEqual(all);
+    expect((await type([playbookStep(root, '-l lb-2 -e drop=443,80')])) || printed()).toBe(true);
+    expect(wrongFiles().join()).not.toContain('lb-2');
+  });
+});
+
+describeWith(['namespaces'], 'install.sh on a host in use', () => {
+  it('changes nothing, and names the command that drops the ports', async () => {
+    const design = designs['stacked etcd']();
+    const { type, printed, isWhole, fileOn } = hostInUse(design, 'lb-1', { [haproxy]: ingress });
+    for (const { path: file, content } of buildDesignBundle(design, 'en').files)
+      if (file.startsWith('hosts/lb-1/')) write(fileOn(`/root/${file.slice(6)}`), content);
+    const install = (options: string) =>
+      typed(`unshare --uts sh -c 'hostname lb-1; sh lb-1/install.sh ${options}'`, 'lb-1');
+    expect(await type([install('')])).toBe(false);
+    expect(printed()).toContain('sh /root/lb-1/install.sh --drop 443,80\n');
+    expect(isWhole()).toBe(true);
+    const before = printed().length;
+    await type([install('--dry-run --drop 443,80')]);
+    expect(printed().slice(before)).not.toMatch(/would lose|usage/);
+  });
+});
