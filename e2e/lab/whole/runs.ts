@@ -31,7 +31,15 @@ export const everyWholeRun: readonly WholeRun[] = [
     design: 'tutorial',
     readme: 'ssh',
     plans: [],
-    plays: ['table', 'second-copy', 'stop-haproxy', 'spread', 'zone-cut', 'first-plan'],
+    plays: [
+      'table',
+      'second-copy',
+      'vip-prefix',
+      'stop-haproxy',
+      'spread',
+      'zone-cut',
+      'first-plan',
+    ],
   },
   {
     design: 'nginx-external-etcd',

@@ -227,7 +227,7 @@ describe('keepalived', () => {
         'priority 100',
         'unicast_src_ip 10.0.0.15',
         '10.0.0.14',
-        '10.0.0.100/24 dev eth0',
+        '10.0.0.100/32 dev eth0',
       ]),
     );
     // The check has no `weight`, because with `nopreempt` that would leave the VIP on a failed load
@@ -245,8 +245,8 @@ describe('keepalived', () => {
   it.each([
     [{ prefixLength: 28 }, '10.0.0.0/22', '10.0.0.100/28 dev eth0'],
     [{}, '10.0.0.0/22', '10.0.0.100/22 dev eth0'],
-    [{}, '10.9.0.0/22', '10.0.0.100/24 dev eth0'],
-  ])('uses the prefix of the VIP, of the host subnet, or /24 (%#)', (patch, cidr, expected) => {
+    [{}, '10.9.0.0/22', '10.0.0.100/32 dev eth0'],
+  ])('uses the prefix of the VIP, of the host subnet, or /32 (%#)', (patch, cidr, expected) => {
     const document = topology()
       .loadBalancers(2)
       .vip('10.0.0.100', patch)
