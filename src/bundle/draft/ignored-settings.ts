@@ -1,5 +1,6 @@
 import { vipHostsOf, virtualIps } from '../../design/graph/virtual-ips.ts';
 import { exampleInterface } from '../../design/model/provenance/example-values.ts';
+import { vipTakesInterface } from '../../design/model/provenance/omitted-interfaces.ts';
 import { installers, type InstallerId } from '../../design/model/control-plane/installer.ts';
 import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
 import { propertyLabels } from '../../design/model/properties/registry.ts';
@@ -101,9 +102,9 @@ function hostsWithIgnoredInterface(id: InstallerId, { index, site }: ExportConte
       const holders = vipHostsOf(index, vip);
       if (vip.kind === 'vip' || id === 'kubeadm' || id === 'talos') return holders;
       // With the other installers, the interface takes effect only if all VIP holders have the same
-      // one, and never with KubeKey or kubeasz.
+      // one.
       const isCommon = new Set(holders.map((host) => host.interface)).size === 1;
-      return isCommon && id !== 'kubekey' && id !== 'kubeasz' ? holders : [];
+      return isCommon && vipTakesInterface(index.topology.cluster, vip) ? holders : [];
     }),
   );
   const hasFlannel = id === 'k3s' && !userInstallsPodNetwork(index.topology.cluster);

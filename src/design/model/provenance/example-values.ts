@@ -22,7 +22,10 @@ export const exampleDomain = 'example.internal';
 /** The placeholder network interface of a host, until the user enters one. */
 export const exampleInterface = 'eth0';
 
-/** The entry of `checks.examples` for an interface that follows the one typed for another host. */
+/**
+ * The entry of `checks.examples` for the interface of one host. It follows the one typed for another
+ * host, or the file omits it.
+ */
 export const followedInterfaceEntry = (host: Pick<Host, 'id' | 'interface'>): string =>
   `interface:${host.id}:${host.interface}`;
 
