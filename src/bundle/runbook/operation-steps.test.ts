@@ -20,23 +20,27 @@ function runRunbookLine(word: string, programs: string): string {
   return stdout;
 }
 
-it('deletes the tokens for joining, and keeps those that somebody made to last', () => {
-  const token = (id: string, expires: string): string =>
-    `${id}.0123456789abcdef   ${expires}   authentication,signing   <none>`;
-  const list = ['TOKEN   TTL   EXPIRES', token('aaaaaa', '1h'), token('bbbbbb', '<forever>')];
+it('deletes the tokens of init.yaml and join-values.sh, and no others', () => {
+  const found = (file: string, pattern: RegExp): string =>
+    pattern.exec(files.find(({ path }) => path.endsWith(file))?.content ?? '')?.[1] ?? '<none>';
+  const list = Object.entries({
+    aaaaaa: found('/init.yaml', /description: (.*)/),
+    bbbbbb: '<none>',
+    cccccc: found('/join-values.sh', /--description '(.*)'/),
+    dddddd: 'For the autoscaler',
+  }).map(([id, about]) => `${id}.0123456789abcdef   1h   authentication   ${about}   <none>`);
   const folder = '$(mktemp -d)';
   const kubeadm = `bin=${folder}; trap 'rm -r "$bin"' EXIT; PATH=$bin:$PATH
 cat >"$bin/kubeadm" <<'END'
 #!/bin/sh
 [ "$2" = list ] || { echo "$*"; exit; }
 cat <<'TOKENS'
-${[...list, token('cccccc', '2h')].join('\n')}
+TOKEN   TTL   USAGES   DESCRIPTION   EXTRA GROUPS
+${list.join('\n')}
 TOKENS
 END
 chmod +x "$bin/kubeadm"`;
-  expect(runRunbookLine('kubeadm token list', kubeadm)).toBe(
-    'token delete aaaaaa.0123456789abcdef cccccc.0123456789abcdef\n',
-  );
+  expect(runRunbookLine('kubeadm token list', kubeadm)).toBe('token delete aaaaaa cccccc\n');
 });
 
 it('warns that a master whose API server is stopped becomes NotReady', () => {

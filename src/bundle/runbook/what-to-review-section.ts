@@ -20,7 +20,7 @@ const texts = localizedTexts({
     'The logic is the same for every design, so review it once for each version of Quorate: `runner/`, and one copy of `install-functions.sh`.',
   destroyTitle: 'What can destroy data',
   plainRun:
-    '`setup.sh` never changes a host with another cluster’s data. An ordinary run resets or removes a node only if that node was reinstalled or has failed to join, and only after you type “yes”. After a join, it deletes all join tokens that have an expiry date.',
+    '`setup.sh` never changes a host with another cluster’s data. An ordinary run resets or removes a node only if that node was reinstalled or has failed to join, and only after you type “yes”.',
   options:
     'These options destroy data. Each first lists its effects, and asks for the cluster’s name.',
   option: 'Option of setup.sh',

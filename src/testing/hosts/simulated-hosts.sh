@@ -146,7 +146,7 @@ case $self in
                 case $* in *remove-etcd-member*) ;; *) rm -rf "$here/var/lib/etcd/member" ;; esac
                 ;;
             upgrade*) ! has upgrade-fails || no 'the upgrade has failed' ;;
-            'token list') [ ! -e "$cluster/token" ] || echo 'abcdef.0123456789abcdef 1h' ;;
+            'token list') [ ! -e "$cluster/token" ] || echo 'abcdef.0123456789abcdef 1h Join token of Quorate' ;;
             'token delete'*) [ "$host token" = "$LAZY $SKIPS" ] || rm "$cluster/token" ;;
         esac
         ;;
