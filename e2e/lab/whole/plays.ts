@@ -14,6 +14,7 @@ import { PlayFailure, type WholePlay, type WholeStage } from './stage.ts';
 import { measureClientWaits } from './client-waits.ts';
 import { setupPlays } from './setup-plays.ts';
 import { ownPolicyPlays } from './plan-plays.ts';
+import { secretsKeyPlays } from './secrets-key.ts';
 import { readmePlays } from './readme-plays.ts';
 import { editedManifestPlays } from './edited-manifests.ts';
 import { upgradeRollbackPlays } from './upgrade-rollback.ts';
@@ -49,12 +50,7 @@ const plays = {
   'no-quorum': (stage) => [{ title: 'etcd has lost its quorum', run: () => loseQuorum(stage) }],
   'etcd-full': (stage) => [{ title: 'etcd is full', run: () => fillEtcd(stage) }],
   certificates: (stage) => [{ title: 'Renew the certificates', run: () => renew(stage) }],
-  'secrets-key': (stage) => [
-    {
-      title: 'Change the key for Secrets',
-      run: () => changeKey(stage),
-    },
-  ],
+  'secrets-key': secretsKeyPlays,
   'kubelet-certificate': (stage) => [
     { title: 'A kubelet’s certificate has expired', run: () => expireKubelet(stage) },
   ],
@@ -260,13 +256,6 @@ async function renew(stage: WholeStage): Promise<void> {
   if ((await serials()).some((serial) => before.includes(serial))) {
     stage.fault('An API server still uses its old certificate.');
   }
-}
-
-/** The chapter's check reads 200 keys at a time, so the cluster gets more Secrets than that. */
-async function changeKey(stage: WholeStage): Promise<void> {
-  const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { generateName: 'lab-' } };
-  await stage.kubectl('create --validate=false -f -', JSON.stringify(secret).repeat(201));
-  await typeChapter(stage, 'Change the key for Secrets');
 }
 
 async function expireKubelet(stage: WholeStage): Promise<void> {

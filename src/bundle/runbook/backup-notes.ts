@@ -1,9 +1,9 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { encryptionFile } from '../../design/site/api-server-settings.ts';
 import { command } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { backupHostsByCluster, backupInstallerPath } from '../etcd/backup-copy.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
+import { keyCopy, usesEncryptionKeys } from '../shell/encryption.ts';
 
 const texts = localizedTexts({
   daily: 'Every day, a timer saves a snapshot to `/var/backups/etcd` on each member’s host.',
@@ -17,6 +17,7 @@ const texts = localizedTexts({
   ssh: '`private/credentials` is a file with a private ssh key without a passphrase. The target’s folder must exist.',
   s3: 'First install rclone on these hosts. `private/credentials` is a file with the lines `endpoint = URL`, `access_key_id = ID`, `secret_access_key = KEY` and, if needed, `region = NAME`.',
   keys: 'A snapshot has every Secret, but no script copies the keys. For a restore on new hosts, keep {paths} of one master in a safe location.',
+  secretsKey: 'Also keep every `{copy}`, in which `setup.sh` saves the key for Secrets.',
   authority: 'Also keep `pki/out` of this bundle, which has the key of etcd’s CA.',
 });
 
@@ -24,8 +25,6 @@ const texts = localizedTexts({
 export function backupNotes(context: ExportContext, written: readonly BundleFile[]): Message[] {
   const groups = backupHostsByCluster(context, written);
   if (groups.length === 0) return [];
-  const isEncrypted = context.index.topology.cluster.encryptSecrets === true;
-  const keys = ['/etc/kubernetes/pki', ...(isEncrypted ? [encryptionFile] : [])];
   return [
     message(texts.daily),
     ...groups.flatMap(({ cluster: { name, backupTarget = '' }, hosts, target }) => {
@@ -46,7 +45,10 @@ export function backupNotes(context: ExportContext, written: readonly BundleFile
         message(texts[target.kind]),
       ];
     }),
-    message(texts.keys, { paths: keys.map((path) => inlineCode(path)) }),
+    message(texts.keys, { paths: inlineCode('/etc/kubernetes/pki') }),
+    ...(usesEncryptionKeys(context.index.topology.cluster)
+      ? [message(texts.secretsKey, { copy: keyCopy('TIME') })]
+      : []),
     ...(context.site.externalClusters.length > 0 ? [message(texts.authority)] : []),
   ];
 }

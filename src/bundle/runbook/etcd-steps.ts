@@ -34,6 +34,7 @@ import type { BundleFile, ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import { stepCommands, stepText, type StepItem } from '../shell/step.ts';
 import { chapters } from './chapters.ts';
+import { keyForRestoreItems } from './encryption-steps.ts';
 import { replaceMasterStep, reissueEtcdCertItems } from './replace-steps.ts';
 import { hostsOfMainEtcd, runningEtcdMemberOn } from './main-etcd.ts';
 import type { MakeStep } from './step.ts';
@@ -105,6 +106,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
           onSurvivors,
         ),
       ),
+      ...keyForRestoreItems(context),
       ...(stacked
         ? stackedRecoveryItems(onSurvivors)
         : externalRecoveryItems(context, written, through)),

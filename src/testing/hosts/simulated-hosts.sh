@@ -21,6 +21,7 @@ count_members() {
     done
 }
 has_quorum() { count_members && [ $((2 * up)) -gt "$voters" ]; }
+key=etc/kubernetes/pki/encryption.yaml
 etcd_manifest='--data-dir=/var/lib/etcd
 path: /var/lib/etcd'
 start_member() { { [ "$1" != stacked ] || put etc/kubernetes/manifests/etcd.yaml "$etcd_manifest"; } && note "$1" && put var/lib/etcd/member/db && { ! has "$1" || : >"$cluster/member.$host"; }; }
@@ -34,6 +35,10 @@ run_kubeadm() {
     read -r authority <"$cluster/api"
     put etc/kubernetes/pki/ca.crt "BEGIN $authority" && put etc/kubernetes/kubelet.conf && put "var/log/kubeadm-$1.log"
     [ "$2" != master ] || { put etc/kubernetes/admin.conf 'kind: Config' && { any member || start_member stacked; }; }
+    if [ "$2" = master ] && any "$key"; then
+        has "$key" || cp "$file" "$here/$key"
+        put etc/kubernetes/manifests/kube-apiserver.yaml "    - --encryption-provider-config=$here/$key"
+    fi
     if has fails; then rm "$here/fails"; no 'kubeadm has failed'; fi
     put var/lib/kubelet/pki/kubelet-client-current.pem "subject=O = system:nodes, CN = system:node:$host"
     note node && note "$2" && : >"$cluster/node.$host" && put "var/log/kubeadm-$1.log" "$3"
@@ -137,7 +142,7 @@ case $self in
         [ -n "$role" ] || any member || [ "$up" = "$voters" ] || no 'etcd is not healthy'
         run_kubeadm join "${role:-master}" 'This node has joined the cluster'
         ;;
-    encryption.sh) has installed ;;
+    encryption.sh) has installed && put "$key" "secret: $$" ;;
     kubeadm)
         has packages || no 'not found'
         case $* in

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { buildBundle } from '../../../bundle/bundle.ts';
 import { planWithTexts, stackedDesign } from '../../../testing/plans/planned.ts';
 import type { Cluster, Topology } from '../../../design/model/topology.ts';
 
@@ -53,6 +54,21 @@ it('keeps Secrets readable when the key moves to another file', () => {
   expect(steps('decrypt-secrets')[0]?.run).not.toContain('encryption.sh');
   const step = plan.steps.find(({ kind }) => kind === 'decrypt-secrets');
   expect(new Set(step?.changes.flatMap(({ files }) => files))).toEqual(new Set([own.value]));
+});
+
+it('saves the file after each change of the keys, before an API server reads it', () => {
+  const [on, off] = [designWith({ encryptSecrets: true }), designWith()];
+  const lines = [planWithTexts(on, off), planWithTexts(off, on)]
+    .flatMap(({ plan }) => plan.steps.flatMap(({ run, undo }) => [...run, ...undo]))
+    .flatMap((item) => ('commands' in item ? item.commands : []));
+  const runbook = buildBundle(on, { language: 'en' }).files.find(
+    ({ path }) => path === 'RUNBOOK.md',
+  );
+  lines.push(...(runbook?.content.split('## Change the key for Secrets')[1]?.split('\n') ?? []));
+  const next = lines.filter((_, at) => /encryption\.sh [a-z-]+'/.test(lines[at - 1] ?? ''));
+  expect(next.map((line) => line.slice(0, 28))).toEqual(
+    Array.from({ length: 8 }, () => 'save_as "private/encryption-'),
+  );
 });
 
 it('says that the API of a single master does not respond for a while', () => {
