@@ -59,15 +59,9 @@ describe('text for pages', () => {
   });
 });
 
-it.each([
-  [3, ''],
-  [21, 'GitLab'],
-  [91, 'Gitea'],
-])('says which sites do not draw a diagram with %i masters', async (masters, site) => {
-  const from = stubRenderJob(topology().stacked(masters).loadBalancers(2).build());
-  const { notes } = await docFormats.markdown.write(from);
-  const said = notes.map((note) => renderMessage(note, 'en')).join();
-  expect(/(?:Gitea|GitLab)/.exec(said)?.[0] ?? '').toBe(site);
+it.each(['markdown', 'asciidoc'] as const)('adds no note to a long diagram in %s', async (id) => {
+  const from = stubRenderJob(topology().stacked(21).loadBalancers(2).build());
+  expect((await docFormats[id].write(from)).notes).toEqual(from.diagram.notes);
 });
 
 describe('svg', () => {
