@@ -62,6 +62,31 @@ describe.each(['k3s', 'rke2'] as const)('a plan for %s', (installer) => {
     expect(JSON.stringify(steps)).not.toMatch(/kubeadm|3\.[56]\.\d/);
   });
 
+  const upgradesBetween = (from: string, to: string) =>
+    planWithTexts(design({ kubernetesVersion: from }), design({ kubernetesVersion: to })).steps(
+      'upgrade-kubernetes',
+    );
+
+  it.each(['1.32.5', '1.33.5'])('takes only the servers from %s through a safe etcd', (from) => {
+    const steps = upgradesBetween(from, '1.33.13');
+    expect(steps.map(({ run }) => /v(1\.\d+\.\d+)\+/.exec(run)?.[1])).toEqual([
+      '1.33.10',
+      '1.33.13',
+      '1.33.13',
+    ]);
+    expect(steps.flatMap(({ warnings }) => warnings).join()).not.toMatch(/Kubernetes/);
+  });
+
+  it('warns about etcd if the running patch is unknown', () => {
+    expect(upgradesBetween('1.33', '1.34.13')[0]?.warnings.join()).toMatch(/etcd.*1\.33\.10/);
+  });
+
+  it('keeps a target that the installer may lack, and warns', () => {
+    const [servers] = upgradesBetween('1.36.3', '1.36.8');
+    expect(servers?.run).toContain('v1.36.8+');
+    expect(servers?.warnings.join()).toMatch(/1\.36\.8.*1\.36\.6/);
+  });
+
   it('takes a new node back with the commands that remove one', () => {
     const [master] = planWithTexts(three!, five!).steps('add-master');
     expect(master?.undo).toMatch(/kubectl drain[^]*-killall\.sh[^]*kubectl delete node master-4/);

@@ -30,6 +30,10 @@ export function isOlder(a: Release | string, b: Release | string): boolean {
   return (one.patch ?? Infinity) < (other.patch ?? 0);
 }
 
+export function isSameMinor(one: string, other: string): boolean {
+  return parseRelease(one)?.minor === parseRelease(other)?.minor;
+}
+
 export function releaseText({ major, minor, patch }: Release): string {
   return [major, minor, ...(patch === undefined ? [] : [patch])].join('.');
 }

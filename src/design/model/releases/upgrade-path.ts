@@ -1,6 +1,9 @@
+import type { InstallerId } from '../control-plane/installer.ts';
 import { minEtcdPatchForUpgrade, newestEtcdPatch, kubeadmEtcdRelease } from './etcd.ts';
+import { installableVersion } from './installers.ts';
 import { newestPatch } from './kubernetes.ts';
-import { isOlder, parseRelease, releaseText, type Release } from './release.ts';
+import { rancherStopover } from './rancher-etcd.ts';
+import { isOlder, isSameMinor, parseRelease, releaseText, type Release } from './release.ts';
 
 /**
  * Returns the upgrade steps of external etcd, one minor version at a time and ending with `to`.
@@ -14,21 +17,50 @@ export function etcdUpgradePath(from: string, to: string): readonly string[] {
 }
 
 /**
- * Returns the upgrade steps of Kubernetes, one minor version at a time. If the next one upgrades
- * stacked etcd to a new minor version, the first step is the newest patch of the current version.
- * With older patches, etcd members become learners again (etcd issue 20793).
+ * Returns the upgrade steps of Kubernetes, one minor version at a time, through versions that the
+ * installer has. If kubeadm's next one upgrades stacked etcd to a new minor version, the first step
+ * is the newest patch of the current version. With older patches, etcd members become learners
+ * again (etcd issue 20793).
  */
 export function kubernetesUpgradePath(
   from: string,
   to: string,
   stacked: boolean,
+  installer: InstallerId = 'kubeadm',
 ): readonly string[] {
-  return upgradeVersionSequence(from, to, newestPatch, (start) => {
-    const newest = newestPatch(start.minor);
+  const newestOf = (minor: number): string | undefined => {
+    const newest = newestPatch(minor);
+    const known = newest && installableVersion({ installer }, newest);
+    return known && parseRelease(known)?.minor === minor ? known : newest;
+  };
+  if (installer === 'k3s' || installer === 'rke2') {
+    const path = upgradeVersionSequence(from, to, newestOf, () => false);
+    return withRancherStopovers(from, path);
+  }
+  return upgradeVersionSequence(from, to, newestOf, (start) => {
+    const newest = newestOf(start.minor);
     if (!stacked || newest === undefined) return false;
     const [now, next] = [newest, newestPatch(start.minor + 1) ?? ''].map(kubeadmEtcdRelease);
     return now?.minor !== next?.minor && (start.patch === undefined || isOlder(start, newest));
   });
+}
+
+/**
+ * Adds each `rancherStopover` that is certainly no downgrade. It replaces an intermediate step with
+ * the same minor version.
+ */
+function withRancherStopovers(from: string, path: readonly string[]): string[] {
+  const steps: string[] = [];
+  for (const next of path) {
+    const now = steps.at(-1) ?? from;
+    const stopover = rancherStopover(now, next);
+    if (stopover !== undefined && isOlder(now, stopover)) {
+      steps.push(stopover);
+      if (next !== path.at(-1) && isSameMinor(stopover, next)) continue;
+    }
+    steps.push(next);
+  }
+  return steps;
 }
 
 /**

@@ -5,7 +5,7 @@ import {
   isReleasedInstaller,
 } from '../../../../design/model/releases/installers.ts';
 import { withNewestPatch } from '../../../../design/model/releases/newest.ts';
-import { isOlder, parseRelease } from '../../../../design/model/releases/release.ts';
+import { isOlder, isSameMinor } from '../../../../design/model/releases/release.ts';
 import type { Cluster } from '../../../../design/model/topology.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
@@ -58,8 +58,4 @@ function versionGapOf({ installer, kubernetesVersion }: Cluster) {
     ? installerVersionGap(installer, kubernetesVersion)
     : undefined;
   return gap && { ...gap, known: withNewestPatch(gap.known) };
-}
-
-function isSameMinor(one: string, other: string): boolean {
-  return parseRelease(one)?.minor === parseRelease(other)?.minor;
 }
