@@ -101,6 +101,7 @@ describe('collect.sh', () => {
       '/proc/sys/kernel/hostname': '../one\n',
       '/etc/rancher/k3s/config.yaml': `token: "${secret} x"\nagent-token: |\n  ${secret}\netcd-s3-secret-key: ${secret}
 datastore-endpoint: mysql://k3s:a/${secret}@db/k3s\ntoken-file: /etc/token\n`,
+      '/etc/rancher/k3s/config.yaml.d/s3.yml': `etcd-s3-secret-key: ${secret}\n`,
       '/etc/kubernetes/manifests/vip.yaml': `    image: kube-vip:1\n    - name: bgp_peers\n      value: a:1:${secret}
     - --oidc-client-secret=${secret}\n    - --enable-bootstrap-token-auth=true\n`,
       '/etc/haproxy/haproxy.cfg': `stats auth a:${secret}\nuser a insecure-password ${secret} groups b
@@ -118,6 +119,7 @@ http-check send hdr Authorization "Bearer ${secret}"`,
       'token: "removed"\nagent-token: "removed"\netcd-s3-secret-key: "removed"\n' +
         'datastore-endpoint: mysql://k3s:removed@db/k3s\ntoken-file: /etc/token\n',
     );
+    expect(textOf(got, 's3.yml')).toContain('removed');
     expect(textOf(got, 'vip.yaml')).toContain('token-auth=true');
     expect(textOf(got, 'a.sh')).toBe('PASSWORD=removed run --token removed\nTOKEN=$(cat /t)\n');
     expect(textOf(got, 'c.sh')).toMatch(/root:removed\n.*-u a:removed x\n.* 99:99\n$/);

@@ -82,3 +82,15 @@ it('names a config that it cannot read, and compares no part of that host’s ke
     : [];
   expect(said.join()).toContain(`${path}: `);
 });
+
+it('names a file that the server ignores, and does not compare it', async () => {
+  const sound = rancherServers('k3s', 'cluster-cidr: 10.50.0.0/16');
+  const design = (await importedDesign(ownFiles(sound)))!;
+  const path = 'cp-2/etc/rancher/k3s/config.yaml.d/net.yaml.bak';
+  const result = await compareRunning(
+    design,
+    ownFiles({ ...sound, [path]: 'cluster-cidr: 10.60.0.0/16\n' }),
+  );
+  expect(result).toMatchObject({ differences: [] });
+  expect(result.ok && result.notes.map((each) => renderMessage(each, 'en')).join()).toContain(path);
+});

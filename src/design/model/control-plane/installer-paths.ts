@@ -16,7 +16,7 @@ interface InstallerPaths {
  */
 const rancherPaths = (name: string): InstallerPaths => ({
   kubeconfig: [`/etc/rancher/${name}/${name}.yaml`],
-  configs: [`/etc/rancher/${name}/config.yaml`, `/etc/rancher/${name}/config.yaml.d/*.yaml`],
+  configs: ['', '.d/*.yaml', '.d/*.yml'].map((end) => `/etc/rancher/${name}/config.yaml${end}`),
   pods: [`/var/lib/rancher/${name}/agent/pod-manifests/*`],
   addons: [`/var/lib/rancher/${name}/server/manifests/*`],
 });

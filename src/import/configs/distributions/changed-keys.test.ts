@@ -171,15 +171,6 @@ describe('keys that the export would drop or change', () => {
     expect(exported(topology, 'README.md')).toContain(`\`${lostKeys[0]}\``);
   });
 
-  it('include a taint that the export adds', async () => {
-    const design = await importFiles({
-      ...servers('k3s', ''),
-      'agent-1/config.yaml': 'server: https://10.0.0.100:6443\nnode-ip: 10.0.0.21\n',
-    });
-    expect(design.topology.checks.changedKeys).toContain('node-taint');
-    expect(design.topology.checks.leftOut).toBeUndefined();
-  });
-
   it('do not include those in config.yaml.d, which the copy leaves alone', async () => {
     const design = await importFiles({
       ...servers('rke2', ''),

@@ -23,6 +23,41 @@ it('lets a later file replace a value, and the flags of the unit replace both', 
   expect((await importFiles(files)).topology.cluster.podSubnets).toEqual(['10.70.0.0/16']);
 });
 
+it('adds the flags of the unit to the lists of the config, and after them', async () => {
+  const files = rancherServers('k3s', `disable: [servicelb]\n${flags}`);
+  const unit = `[Service]
+ExecStart=/usr/local/bin/k3s server --disable traefik --kube-apiserver-arg event-ttl=2h
+`;
+  const units = [1, 2, 3].map((n) => [`cp-${n}/etc/systemd/system/k3s.service`, unit]);
+  const { topology, lostKeys } = await importFiles({ ...Object.fromEntries(units), ...files });
+  const { cluster, checks } = topology;
+  expect(cluster.apiServerOptions.map(({ name }) => name)).toEqual([
+    'request-timeout',
+    'event-ttl',
+  ]);
+  expect(checks.serverKeys?.map(({ value }) => value)).toEqual(['servicelb', 'traefik']);
+  expect(lostKeys).toEqual([]);
+});
+
+it.each([
+  ['config.yaml.d/z.yml', true],
+  ['config.yaml.d/z.YAML', true],
+  ['config.yaml.d/own.yaml.bak', false],
+  ['config.yaml.d/z', false],
+  ['config.yaml.d/z/own.yaml', false],
+  ['config.yaml.orig', false],
+])('reads %s only if the server does (%s), and otherwise names it', async (name, counts) => {
+  const files = rancherServers('k3s', '', 'cluster-cidr: 10.50.0.0/16');
+  for (const n of [1, 2, 3])
+    files[`cp-${n}/etc/rancher/k3s/${name}`] = 'cluster-cidr: 10.60.0.0/16\n';
+  const { topology, notes, leftOut } = await importFiles(files);
+  expect(topology.cluster.podSubnets).toEqual([counts ? '10.60.0.0/16' : '10.50.0.0/16']);
+  expect(notes.split('\n').some((each) => each.includes(name) && /skipped/.test(each))).toBe(
+    !counts,
+  );
+  expect(leftOut).toEqual([]);
+});
+
 it.each(['disable: [traefik]', 'kubelet-arg: [max-pods=200]'])(
   'counts a host once, if its folder has another name than its node (%s)',
   async (dropIn) => {

@@ -1,22 +1,64 @@
 /**
  * What all files of one host of k3s or RKE2 add up to. It reads config.yaml, then config.yaml.d in
- * alphabetical order, then its flags. Source: docs.rke2.io/install/configuration.
+ * alphabetical order, then its flags. Source: k3s-io/k3s, pkg/configfilearg/parser.go. The manuals
+ * say that a flag replaces a list, but the parser adds to it.
  */
+import { message, type Localized } from '../../../design/model/message.ts';
 import type { ProgramOption } from '../../../design/model/topology.ts';
 import { groupBy } from '../../../design/model/utils/group-by.ts';
-import type { ClusterFact, Fact, HostFact, KeyValue } from '../facts.ts';
+import type { ClusterFact, ConfigNote, Fact, GivenConfig, HostFact, KeyValue } from '../facts.ts';
 import { statedKeysIn, type StatedFile } from './stated-keys.ts';
 
-const rankOf = ({ file }: StatedFile): string =>
-  /\.ya?ml$/.test(file) ? (/config\.yaml\.d[/\\].*/.exec(file)?.[0] ?? '') : 'flags';
+const ignored: Localized = {
+  en: 'this file was skipped. k3s and RKE2 read only config.yaml, and the .yaml and .yml files directly in config.yaml.d.',
+};
 
-/** The files whose values of `key` count: the last one that sets it, and later ones with `key+`. */
+/** Drops and names the files in config.yaml.d that no server reads, and the copies of config.yaml. */
+export function withoutIgnoredConfigs(given: readonly GivenConfig[]): {
+  readonly files: readonly GivenConfig[];
+  readonly notes: readonly ConfigNote[];
+} {
+  const pathOf = ({ file }: GivenConfig): string => file.replaceAll('\\', '/');
+  const paths = new Set(given.map(pathOf));
+  const isIgnored = (each: GivenConfig): boolean => {
+    const path = pathOf(each);
+    // Without its original beside it, such a file can be a template or the only copy.
+    const [, original = ''] = /^(.*\b(?:k3s|rke2)\/config\.yaml)[^/]+$/.exec(path) ?? [];
+    return paths.has(original) || /(?:^|\/)config\.yaml\.d\/(?![^/]*\.ya?ml$)/i.test(path);
+  };
+  return {
+    files: given.filter((each) => !isIgnored(each)),
+    notes: given
+      .filter(isIgnored)
+      .map(({ file }) => ({
+        at: { file, line: 1 },
+        message: message(ignored),
+        isAlwaysShown: true,
+      })),
+  };
+}
+
+const rankOf = ({ file }: StatedFile): string =>
+  /\.ya?ml$/i.test(file) ? (/config\.yaml\.d[/\\].*/.exec(file)?.[0] ?? '') : 'flags';
+
+const byRank = (a: StatedFile, b: StatedFile): number =>
+  Number(rankOf(a) > rankOf(b)) - Number(rankOf(a) < rankOf(b));
+
+/** The keys with any number of entries. Source: `StringSliceFlag` in k3s-io/k3s, pkg/cli/cmds. */
+const growingKeys = /-arg$|^(?:disable|tls-san|node-label|node-taint|airgap-extra-registry)$/;
+
+/**
+ * The files whose values of `key` count: the last one that sets it, and later ones that add to it
+ * with `key+` or a flag.
+ */
 function filesInEffect<File extends StatedFile>(files: readonly File[], key: string): File[] {
   const stating = files
     .filter(({ file }) => !file.endsWith('first-start.yaml'))
     .filter(({ values }) => values.some(([[name]]) => name === key))
-    .toSorted((a, b) => Number(rankOf(a) > rankOf(b)) - Number(rankOf(a) < rankOf(b)));
-  const last = stating.findLastIndex(({ appends }) => appends?.includes(key) !== true);
+    .toSorted(byRank);
+  const adds = (file: File): boolean =>
+    rankOf(file) === 'flags' ? growingKeys.test(key) : file.appends?.includes(key) === true;
+  const last = stating.findLastIndex((file) => !adds(file));
   return stating.slice(Math.max(last, 0));
 }
 
@@ -75,11 +117,13 @@ export function withSettingsInEffect(facts: readonly Fact[]): readonly Fact[] {
     const lists = listKeys.flatMap(([list, key]) => {
       if (files.every(({ fact }) => fact.settings[list] === undefined)) return [];
       // The list also has flags that other keys imply, such as `audit-policy-file`.
-      const flags = files.flatMap((file) =>
-        (file.fact.settings[list] ?? []).filter(
-          (flag) => !isReplaced(file, key) || !statesFlag(file, key, flag),
-        ),
-      );
+      const flags = files
+        .toSorted(byRank)
+        .flatMap((file) =>
+          (file.fact.settings[list] ?? []).filter(
+            (flag) => !isReplaced(file, key) || !statesFlag(file, key, flag),
+          ),
+        );
       const unique = new Map(flags.map((each) => [`${each.name}=${each.value}`, each]));
       return [[list, [...unique.values()]] as const];
     });

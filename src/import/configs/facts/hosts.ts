@@ -33,6 +33,8 @@ export interface HostFact {
   readonly isAdvertised?: true;
   /** The node-name of a server of k3s or RKE2, unless with-node-id makes it unique. */
   readonly nodeName?: string;
+  /** The taints of its Node object, as `key=value:Effect`. */
+  readonly taints?: readonly string[];
   /** Whether it is a server with disable-etcd. */
   readonly lacksEtcd?: true;
   /** The further names in its own API certificate, as written. */

@@ -56,6 +56,7 @@ it('reads role, location and size of nodes', () => {
     machine: { names: ['m1'], addresses: ['10.0.0.11'] },
     roles: ['control-plane'],
     isNode: true,
+    taints: ['node-role.kubernetes.io/control-plane:NoSchedule'],
     settings: { cpus: 4, memoryGiB: 16 },
     version: '1.34.2',
     zone: 'zone-11',
