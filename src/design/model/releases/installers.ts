@@ -167,7 +167,7 @@ export const kubeVipWithoutFailover = 'v1.2.2';
 export const pluginChartVersions = { cilium: '1.20.6', calico: 'v3.32.2' } as const;
 
 /**
- * The newest Kubernetes that the pinned Calico is tested with. Source: Calico 3.32, “System
- * requirements”, August 2026.
+ * The newest Kubernetes that each of `pluginChartVersions` is tested with. Sources: Calico 3.32,
+ * “System requirements”, and Cilium 1.20, “Kubernetes Compatibility”, August 2026.
  */
-export const newestKubernetesOfCalico = '1.36';
+export const newestKubernetesOfPlugin = { cilium: '1.36', calico: '1.36' } as const;

@@ -8,7 +8,7 @@ const design = (podNetwork: string, kubernetesVersion: string) =>
 ruleTester(rule, {
   valid: [
     { name: 'Calico with Kubernetes 1.36', topology: design('calico', '1.36.4') },
-    { name: 'Cilium with Kubernetes 1.37', topology: design('cilium', '1.37.4') },
+    { name: 'Cilium with Kubernetes 1.36', topology: design('cilium', '1.36.4') },
     {
       name: 'the Calico of Kubespray',
       topology: design('calico', '1.37.4').cluster({ installer: 'kubespray' }),
@@ -18,12 +18,10 @@ ruleTester(rule, {
       topology: design('calico', '1.37.4').with(({ checks }) => void (checks.running = true)),
     },
   ],
-  invalid: [
-    {
-      name: 'Calico with Kubernetes 1.37',
-      topology: design('calico', '1.37.4'),
-      diagnostics: [{ messageId: 'newer', severity: 'info' }],
-      fix: 'none',
-    },
-  ],
+  invalid: ['calico', 'cilium'].map((plugin) => ({
+    name: `${plugin} with Kubernetes 1.37`,
+    topology: design(plugin, '1.37.4'),
+    diagnostics: [{ messageId: 'newer', severity: 'info' }],
+    fix: 'none',
+  })),
 });
