@@ -69,7 +69,7 @@ it('exits with 1 exactly for an error that is not a value to fill in', async () 
       const isWrong = diagnostics.some(({ severity, isGap }) => severity === 'error' && !isGap);
       const { status, err } = await exportAnew(design, 'status.zip', flag);
       (isWrong ? failing : passing)(design);
-      expect([status, err.includes('Do not install')], err).toEqual([Number(isWrong), isWrong]);
+      expect([status, err.includes('Do not install')]).toEqual([Number(isWrong), isWrong]);
     }),
     runs,
   );

@@ -22,7 +22,7 @@ const mermaidViews = viewNames.filter((view) => view !== 'canvas' && view !== 'c
 
 async function rendered(options: string, file: string): Promise<Buffer> {
   const { status, err } = await runCli(`render a.json ${options} -o ${file} --force`);
-  expect(status, err).toBe(0);
+  expect(status === 0 || err).toBe(true);
   return readFileSync(file);
 }
 
@@ -45,9 +45,9 @@ it('puts no value into a Mermaid text that the diagram does not show', async () 
       for (const view of mermaidViews) {
         const { out } = await runCli(`render a.json --view ${view}`);
         const shown = drawnMermaidLabels(out);
-        expect(hiddenValuesIn(out, shown), out).toEqual([]);
+        expect(hiddenValuesIn(out, shown)).toEqual([]);
         for (const file of ['b.md', 'b.mdx', 'b.adoc'])
-          expect(hiddenValuesIn(await rendered(`--view ${view}`, file), shown), file).toEqual([]);
+          expect(hiddenValuesIn(await rendered(`--view ${view}`, file), shown)).toEqual([]);
         writeFileSync('page.md', `<!-- quorate: a.json view=${view} -->\n<!-- /quorate -->\n`);
         await runCli('render --update page.md');
         expect(hiddenValuesIn(readFileSync('page.md'), shown), 'block').toEqual([]);
@@ -71,7 +71,7 @@ it.each([
         const shown = drawnSvgTexts((await rendered(`--view ${view}`, 'b.svg')).toString());
         for (const format of formats) {
           const file = await rendered(`--view ${view}`, `b.${format}`);
-          expect(hiddenValuesIn(file, shown), format).toEqual([]);
+          expect(hiddenValuesIn(file, shown)).toEqual([]);
           if (view !== 'canvas' || format === 'md') continue;
           expect(hiddenValuesIn(await forAgent(design, `agent.${format}`), shown)).toEqual([]);
         }

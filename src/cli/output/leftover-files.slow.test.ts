@@ -35,7 +35,7 @@ it('leaves exactly the files of a first export, whatever was exported before', a
       for (const { design, installer, flag } of exports) {
         write('a.json', writeDocument({ ...design, cluster: { ...design.cluster, installer } }));
         const { status, err } = await runCli(`export a.json ${flag} -o reused`);
-        expect(status, err).not.toBe(2);
+        expect(status !== 2 || err).toBe(true);
       }
       await runCli(`export a.json ${exports.at(-1)?.flag} -o fresh`);
       expect(filesIn('reused')).toEqual(filesIn('fresh'));

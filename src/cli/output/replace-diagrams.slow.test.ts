@@ -19,7 +19,7 @@ const copies = (): Buffer[] =>
 /** Runs a command that must succeed, and returns its messages. */
 async function succeed(line: string): Promise<string> {
   const { status, err } = await runCli(line);
-  expect(status, err).toBe(0);
+  expect(status === 0 || err).toBe(true);
   return err;
 }
 

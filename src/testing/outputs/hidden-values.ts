@@ -61,7 +61,7 @@ export function tracedValuesIn(text: string): string[] {
 /** The traced values that `output` holds in any encoding, and that the text `shown` lacks. */
 export function hiddenValuesIn(output: string | Uint8Array, shown: string): string[] {
   const visible = new Set(tracedValuesIn(shown));
-  const all = decodings(Buffer.from(output), 3).join('\n');
+  const all = decodedTexts(Buffer.from(output), 3).join('\n');
   return tracedValuesIn(all).filter((value) => !visible.has(value));
 }
 
@@ -82,7 +82,7 @@ export function drawnMermaidLabels(text: string): string {
 }
 
 /** The bytes as text, and all that is packed in them: base64, hexadecimal UTF-16, deflate and zlib. */
-function decodings(bytes: Buffer, depth: number): string[] {
+function decodedTexts(bytes: Buffer, depth: number): string[] {
   const text = bytes.toString('latin1');
   if (depth === 0) return [text];
   const joined = text.replace(/\n(?:%% |\/\/ )?quorate1\+/g, '');
@@ -91,16 +91,16 @@ function decodings(bytes: Buffer, depth: number): string[] {
     bytes.subarray(index + start.length, text.indexOf('endstream', index) >>> 0),
   );
   const unpacked = [
-    ...words.flatMap((word) => unpack(inflateSync, word) ?? word),
-    ...streams.flatMap((stream) => unpack(unzlibSync, stream) ?? []),
+    ...words.flatMap((word) => tryInflate(inflateSync, word) ?? word),
+    ...streams.flatMap((stream) => tryInflate(unzlibSync, stream) ?? []),
   ];
   const hexadecimal = [...text.matchAll(/<FEFF((?:[\dA-F]{4})+)>/gi)].map(([, digits = '']) =>
     Buffer.from(digits, 'hex').swap16().toString('utf16le'),
   );
-  return [text, ...hexadecimal, ...unpacked.flatMap((each) => decodings(each, depth - 1))];
+  return [text, ...hexadecimal, ...unpacked.flatMap((each) => decodedTexts(each, depth - 1))];
 }
 
-function unpack(inflate: (bytes: Uint8Array) => Uint8Array, bytes: Buffer): Buffer | undefined {
+function tryInflate(inflate: (bytes: Uint8Array) => Uint8Array, bytes: Buffer): Buffer | undefined {
   try {
     const result = Buffer.from(inflate(bytes));
     return result.length > 0 ? result : undefined;

@@ -28,13 +28,11 @@ export function withoutIgnoredConfigs(given: readonly GivenConfig[]): {
   };
   return {
     files: given.filter((each) => !isIgnored(each)),
-    notes: given
-      .filter(isIgnored)
-      .map(({ file }) => ({
-        at: { file, line: 1 },
-        message: message(ignored),
-        isAlwaysShown: true,
-      })),
+    notes: given.filter(isIgnored).map(({ file }) => ({
+      at: { file, line: 1 },
+      message: message(ignored),
+      isAlwaysShown: true,
+    })),
   };
 }
 

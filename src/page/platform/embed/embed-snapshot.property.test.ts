@@ -41,7 +41,9 @@ it('shows the drawing and the verdict of the whole design', () => {
       const snapshot = decodeSnapshot(encodeSnapshot(design, assessment, parts))!;
       for (const language of languages) {
         const { verdict } = snapshotViewIn(snapshot, language);
-        if (parts.addresses) expect(verdict).toEqual(verdictForEmbed(assessment, language));
+        const { said, counts } = verdictForEmbed(assessment, language);
+        const text = parts.addresses ? said?.text : verdict.said?.text;
+        expect(verdict).toEqual({ counts, said: said && { ...said, text } });
         for (const look of looks) {
           const whole = drawForEmbed(index, severityOf, { ...parts, ...look, language });
           expect(snapshotDrawing(snapshot, language, look)).toEqual(whole);
