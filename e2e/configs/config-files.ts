@@ -101,7 +101,7 @@ export function designOf(
     .build();
 }
 
-export const typed = (block: string, ...hosts: string[]): TypedStep => ({
+export const typedStep = (block: string, ...hosts: string[]): TypedStep => ({
   outcome: '',
   title: '',
   hosts,
@@ -129,7 +129,7 @@ export function playbookStep(root: string, options = ''): TypedStep {
   const operations = readFileSync(path.join(root, 'zip/OPERATIONS.md'), 'utf8');
   writeFileSync(path.join(root, 'zip/copy.yaml'), ansiblePlaybook(operations));
   const python = `'{"ansible_python_interpreter": "${root}/bin/python-on {{ inventory_hostname }}"}'`;
-  return typed(
+  return typedStep(
     `ANSIBLE_REMOTE_TMP=${root}/ansible ansible-playbook -i inventory.yaml -c local -e ${python} ${options} copy.yaml </dev/null >log 2>&1 && cat log || { cat log; false; }`,
   );
 }

@@ -9,7 +9,7 @@ import {
   designOf,
   designs,
   playbookStep,
-  typed,
+  typedStep,
   unpackConfigFiles,
 } from './config-files.ts';
 import { describeWith } from './tools.ts';
@@ -18,7 +18,7 @@ const haproxy = '/etc/haproxy/haproxy.cfg';
 const keepalived = '/etc/keepalived/keepalived.conf';
 const k3s = '/etc/rancher/k3s/config.yaml';
 const ingress = 'frontend api\n bind *:6443\nfrontend ingress\n bind *:80,[::]:443 ssl # web\n';
-const copy = typed('sh tools/copy.sh');
+const copy = typedStep('sh tools/copy.sh');
 
 function write(file: string, text: string): void {
   mkdirSync(path.dirname(file), { recursive: true });
@@ -94,17 +94,17 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
       expect(printed()).toMatch(new RegExp(`^${name}: /\\S+ would `));
       expect(printed()).not.toContain('hunter2');
       expect([wrongFiles(), isWhole()]).toEqual([all, true]);
-      expect(await type([typed('sh tools/copy.sh --drop 22')])).toBe(false);
+      expect(await type([typedStep('sh tools/copy.sh --drop 22')])).toBe(false);
       const [advice = ''] = /sh tools\/copy\.sh --drop .*/.exec(printed()) ?? [];
       expect(advice).toBe(`sh tools/copy.sh --drop ${losses}`);
-      expect((await type([typed(advice), copy])) || printed()).toBe(true);
+      expect((await type([typedStep(advice), copy])) || printed()).toBe(true);
       expect(wrongFiles()).toEqual([]);
     },
   );
 
   it('asks nothing about a section that the new file has too', async () => {
     const { type, printed } = hostInUse(designs['stacked etcd'](), 'lb-1', { [haproxy]: ingress });
-    const add = typed(`printf 'listen web\\n bind :80\\n bind :443\\n' >>hosts/lb-1${haproxy}`);
+    const add = typedStep(`printf 'listen web\\n bind :80\\n bind :443\\n' >>hosts/lb-1${haproxy}`);
     expect((await type([add, copy])) || printed()).toBe(true);
   });
 
@@ -154,7 +154,7 @@ describeWith(['namespaces', 'nginx'], 'copy.sh on a fresh host', () => {
     const site = '/etc/nginx/sites-available/default';
     expect(readFileSync(site, 'utf8')).toContain('listen 80');
     const { type, printed } = unpackConfigFiles(withNginx());
-    expect(await type([typed(`echo '# ours' >>${site}`, 'lb-2'), copy])).toBe(false);
+    expect(await type([typedStep(`echo '# ours' >>${site}`, 'lb-2'), copy])).toBe(false);
     expect(printed().match(/.* would .*/g)).toEqual([
       'lb-2: /etc/nginx/nginx.conf would lose port 80',
     ]);
@@ -181,7 +181,7 @@ describeWith(['namespaces'], 'install.sh on a host in use', () => {
     for (const { path: file, content } of buildDesignBundle(design, 'en').files)
       if (file.startsWith('hosts/lb-1/')) write(fileOn(`/root/${file.slice(6)}`), content);
     const install = (options: string) =>
-      typed(`unshare --uts sh -c 'hostname lb-1; sh lb-1/install.sh ${options}'`, 'lb-1');
+      typedStep(`unshare --uts sh -c 'hostname lb-1; sh lb-1/install.sh ${options}'`, 'lb-1');
     expect(await type([install('')])).toBe(false);
     expect(printed()).toContain('sh /root/lb-1/install.sh --drop 443,80\n');
     expect(isWhole()).toBe(true);
