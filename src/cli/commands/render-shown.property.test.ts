@@ -61,7 +61,9 @@ it('puts no value into a Mermaid text that the diagram does not show', async () 
 
 it.each([
   ['canvas', ['svg', 'html', 'png', 'pdf', 'drawio', 'md'], 4],
+  ['canvas --no-title --no-legend', ['svg', 'html', 'png', 'pdf', 'drawio', 'md'], 2],
   ['cluster', ['svg', 'html', 'png', 'pdf'], 1],
+  ['cluster --no-title', ['svg', 'html', 'pdf'], 1],
 ])(
   'puts no value into a picture of %s that it does not show',
   async (view, formats, numRuns) => {

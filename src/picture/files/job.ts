@@ -42,8 +42,9 @@ export function prepareMermaidExport(
   const { language } = options;
   const titled = { ...options, caption: noTitle ? undefined : captionOf(index, { language }) };
   const { shownText, withShownTexts } = shownDesign(index, options.addresses !== 'none');
+  const viewTitle = inLanguage(viewOf(view).title, language);
   return {
-    title: `${shownText(topology.metadata.name)} · ${inLanguage(viewOf(view).title, language)}`,
+    title: noTitle ? viewTitle : `${shownText(topology.metadata.name)} · ${viewTitle}`,
     summary: describeDiagram(index, viewOf(view).title, {
       ...options,
       caption: titled.caption && withShownTexts(titled.caption),

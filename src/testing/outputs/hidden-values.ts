@@ -31,6 +31,7 @@ export function withTracedValues(design: Topology): Topology {
   }));
   return {
     ...design,
+    metadata: { ...design.metadata, name: next() },
     cluster: {
       ...design.cluster,
       sshUser: next(),
@@ -48,7 +49,10 @@ export function withTracedValues(design: Topology): Topology {
       ...workers.map((worker) => ({ ...worker, kind: 'worker' as const, name: next() })),
     ],
     etcdClusters: design.etcdClusters.map((each) => ({ ...each, backupTarget: `nas:/${next()}` })),
-    notes: [{ id: next(), text: next() }],
+    notes: [
+      { id: next(), text: next() },
+      { id: next(), text: next(), on: hosts[0]?.id },
+    ],
     scenarios: [{ id: next(), name: next(), steps: [] }],
   };
 }

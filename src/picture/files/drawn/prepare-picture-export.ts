@@ -1,11 +1,12 @@
 import type { PlayedScenario } from '../../../verdict/analysis/scenario/scenario-report.ts';
 import type { SvgElement } from '../../../format/svg-element.ts';
-import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import type { Language, Message } from '../../../design/model/message.ts';
+import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { inLanguage, type Language, type Message } from '../../../design/model/message.ts';
 import type { SaidVerdict } from '../../../verdict/statement/statement.ts';
 import { drawPicture } from '../../drawn/draw-picture.ts';
 import type { PictureOptions } from '../../drawn/options.ts';
 import { shownDesign } from '../../shown-design.ts';
+import { pictureTexts } from '../../words.ts';
 import type { CarriedDesign, PictureTheme } from '../doc-format.ts';
 import { designToEmbed } from '../job.ts';
 import type { Painter } from '../painter.ts';
@@ -43,13 +44,23 @@ export interface DrawnJob extends Pick<Caption, 'title' | 'heading' | 'verdict'>
  * @param known see {@link captionOf}
  */
 export function preparePictureExport(
-  index: TopologyIndex,
+  design: TopologyIndex,
   { theme, scale, carry, played, ...options }: DrawnOptions,
   painter: DrawnJob['painter'],
   known?: SaidVerdict | null,
 ): DrawnJob {
-  const { withShownTexts } = shownDesign(index, options.addresses !== false);
-  const caption = withShownTexts(captionOf(index, { ...options, played }, known));
+  const { withShownTexts } = shownDesign(design, options.addresses !== false);
+  const whole = withShownTexts(captionOf(design, { ...options, played }, known));
+  // Without its header, a picture must not have the name or the verdict in its metadata either.
+  const untitled = inLanguage(pictureTexts.untitled, options.language);
+  const { topology } = design;
+  const [index, caption] =
+    options.title === false
+      ? [
+          indexTopology({ ...topology, metadata: { ...topology.metadata, name: untitled } }),
+          { ...whole, title: untitled, heading: untitled, subtitle: '', verdict: '' },
+        ]
+      : [design, whole];
   const { title, heading, verdict } = caption;
   const shown = { ...options, ...caption, title: options.title === false ? options.title : title };
   return {
@@ -62,7 +73,7 @@ export function preparePictureExport(
     scale,
     shown,
     draw: (wanted) => drawPicture(index, { ...shown, theme: wanted === 'both' ? 'auto' : wanted }),
-    ...designToEmbed(index.topology, carry),
+    ...designToEmbed(topology, carry),
     painter,
   };
 }
