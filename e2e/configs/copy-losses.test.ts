@@ -48,6 +48,16 @@ const kubeVip = '/var/lib/rancher/k3s/server/manifests/kube-vip.yaml';
 const cases = [
   ['an ingress', designs['stacked etcd'], 'lb-2', { [haproxy]: ingress }, '443,80'],
   [
+    'other services on the same ports',
+    designs['stacked etcd'],
+    'lb-2',
+    {
+      [haproxy]:
+        'listen other\n bind 10.0.0.81:6443\n bind ipv6@:::6443\nlisten stats\n bind :8404',
+    },
+    '10.0.0.81:6443,8404',
+  ],
+  [
     'a second VIP in an included file',
     designs['stacked etcd'],
     'lb-2',
@@ -121,10 +131,21 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
     const left = `${root}/zip/hosts/master-1${kubeVip}`;
     write(left, '# Made by Quorate 0.13.0.\n');
     expect(await type([copy])).toBe(false);
-    expect(printed()).toMatch(/^hosts\/master-1\/.*kube-vip\.yaml\n.*left from an earlier export/);
+    expect(printed()).toMatch(/^hosts\/master-1\/.*kube-vip\.yaml\n.*not from this export/);
     write(left, '# mine\n');
     expect((await type([copy])) || printed()).toBe(true);
     expect(existsSync(`${root}/hosts/master-1${kubeVip}`)).toBe(true);
+  });
+
+  it('stops while a server has the kube-vip of an earlier choice', async () => {
+    const manifest = kubeVip.replace('k3s', 'rke2');
+    const files = { [manifest]: '# Made by Quorate 0.13.0.\n' };
+    const { type, printed, wrongFiles } = hostInUse(designs.RKE2(), 'master-2', files);
+    const all = wrongFiles();
+    expect(await type([copy])).toBe(false);
+    expect(printed()).toContain(`master-2: Left over: ${manifest}`);
+    expect(wrongFiles()).toEqual(all);
+    expect(await type([typedStep(`rm ${manifest}`, 'master-2'), copy])).toBe(true);
   });
 
   it('leaves the nodes of a running k3s alone, and gives a new one its files', async () => {
@@ -134,7 +155,8 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
     const { type, printed, wrongFiles, isWhole, root, readme } = hosts;
     // A node that has only flags, and no config.
     write(`${root}/hosts/master-1/etc/rancher/node/password`, 'x');
-    write(`${root}/hosts/master-2/etc/rancher/node/password`, 'x');
+    // A new node, which has the files of an earlier copy.
+    write(`${root}/hosts/master-3${k3s}`, '# Made by Quorate 0.13.0.\nnode-name: master-3\n');
     expect((await type([copy])) || printed()).toBe(true);
     expect(printed()).toMatch(/Leaves \S+config\.yaml alone.*quorate plan/);
     expect(isWhole()).toBe(true);
@@ -143,8 +165,8 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
     );
     expect(existsSync(`${root}/zip/hosts/master-1/first-start.yaml`)).toBe(false);
     const joins = readmeSteps(readme).filter(({ block }) => block?.includes('get.k3s.io'));
-    const onNode = joins.find(({ hosts: names }) => names.includes('master-2'))!;
-    expect(await type([{ ...onNode, hosts: ['master-2'] }])).toBe(false);
+    const onNode = joins.find(({ hosts: names }) => names.includes('master-1'))!;
+    expect(await type([{ ...onNode, hosts: ['master-1'] }])).toBe(false);
     expect(printed()).toContain('k3s has run on this host already');
   });
 });

@@ -4,7 +4,11 @@ import type { Topology } from '../../design/model/topology.ts';
 import { auditPolicyFile } from '../../design/site/api-server-settings.ts';
 import { assignment, defineFunction, hereDocument, shellComments } from '../../format/shell.ts';
 import { joinFileLines } from '../../format/text.ts';
-import { hasRunOnHost } from '../distribution-configs/rancher.ts';
+import {
+  hasRunOnHost,
+  kubeVipManifestPath,
+  rancherFolder,
+} from '../distribution-configs/rancher.ts';
 import { hasAuditPolicy } from '../shell/audit-policy.ts';
 import { canLoseSomething, lossFunctions } from '../shell/losses.ts';
 import { checksumListPath } from '../zip/checksum-list.ts';
@@ -12,15 +16,20 @@ import { checksumListPath } from '../zip/checksum-list.ts';
 const isRancherFile = (path: string): boolean =>
   /^\/(?:etc\/rancher\/|var\/lib\/rancher\/|etc\/default\/(?:k3s|rke2))/.test(path);
 
+const isExported = (file: string): string => `grep -qs '^# Made by Quorate' ${file}`;
+
 /**
  * Defines `print_check HOST`, which prints a script for that host. The script changes nothing. It
  * prints “Leaves PATH alone” for each file that is not to be copied, and each loss of the others.
- * Its last line is “Losses: LIST” if there is one.
+ * Its last line is “Losses: LIST” if there is one. “Left over: PATH” names a manifest of an earlier
+ * export, which a server would apply.
  * @param paths all files that the export has for any host
  */
 export function printCheckFunction(topology: Topology, paths: readonly string[]): string[] {
   const { installer } = topology.cluster;
-  const isRunning = (installer === 'k3s' || installer === 'rke2') && isRunningCluster(topology);
+  const isRancher = installer === 'k3s' || installer === 'rke2';
+  const isRunning = isRancher && isRunningCluster(topology);
+  const unwanted = isRancher && !isRunning ? [kubeVipManifestPath(installer)] : [];
   const ofNodes = isRunning ? paths.filter(isRancherFile) : [];
   const checked = paths.filter(
     (path) => canLoseSomething(path) || path === auditPolicyFile || ofNodes.includes(path),
@@ -30,22 +39,28 @@ export function printCheckFunction(topology: Topology, paths: readonly string[])
     ...lossFunctions,
     'new=$(mktemp)',
     `trap 'rm "$new"' EXIT`,
+    ...(isRunning ? [`is_own() { [ -e "$1" ] && ! ${isExported('"$1"')}; }`] : []),
     ...defineFunction('check_file PATH', [
       'cut -c 2- >"$new"',
       `if [ "$1" = ${auditPolicyFile} ]; then`,
       `    ! ${hasAuditPolicy} || echo "Leaves $1 alone, because this host has its own."`,
       ...(isRunning
         ? [
-            `elif [ "\${1#/etc/default/}" != "$1" ] || [ "\${1#*/rancher/}" != "$1" ]; then`,
-            `    if [ -e "$1" ] || ${hasRunOnHost(installer)}; then`,
-            '        echo "Leaves $1 alone, because the cluster is running. To change a node, use quorate plan."',
-            '    fi',
+            `elif echo "$1" | grep -Eq '^/etc/default/|/rancher/' &&`,
+            `    { ${hasRunOnHost(installer)} || is_own "$1" || is_own ${rancherFolder(installer)}/config.yaml; }; then`,
+            '    echo "Leaves $1 alone, because the cluster is running. To change a node, use quorate plan."',
           ]
         : []),
       'else',
       '    find_losses "$1" "$new"',
       'fi',
     ]),
+    ...unwanted
+      .filter((path) => !paths.includes(path))
+      .map(
+        (path) =>
+          `! ${isExported(path)} || echo "Left over: ${path} is from an earlier export, and would start kube-vip. Remove it there, and its DaemonSet if the cluster has started."`,
+      ),
   ];
   return [
     assignment('checked', checked.join(' ')),
@@ -53,7 +68,6 @@ export function printCheckFunction(topology: Topology, paths: readonly string[])
       'print_check HOST: prints a script that only reads the files of that host. A colon begins each line of a file, so that no line can end the file.',
     ),
     'print_check() {',
-    '    refuse_leftovers "$1"',
     hereDocument('    cat', joinFileLines(onHost)),
     '    echo "drop=$drop"',
     '    for file in $checked; do',
@@ -71,25 +85,30 @@ export function printCheckFunction(topology: Topology, paths: readonly string[])
 }
 
 /** A zip that is unpacked over an earlier one leaves the files that only the earlier one has. */
-const refuseLeftovers = defineFunction('refuse_leftovers HOST', [
+const refuseLeftovers = defineFunction('refuse_leftovers HOST...', [
   `[ -f ${checksumListPath} ] || return 0`,
   `! grep -Eq '^# [0-9a-f]{64} ' ${checksumListPath} || die "Quorate has not finished writing this folder. Export again."`,
   `tr -d '\\r' <${checksumListPath} | cut -c 67- >"$work/.listed"`,
-  `left=$(find "hosts/$1" -mindepth 2 -type f ! -name '*~' -exec grep -sl '^[#!] Made by Quorate' {} + | grep -vxFf "$work/.listed") || return 0`,
+  'left=$(for each; do',
+  `    find "hosts/$each" -mindepth 2 -type f ! -name '*~' -exec grep -sl '^[#!] Made by Quorate' {} + || :`,
+  'done | grep -vxFf "$work/.listed") || return 0',
   'echo "$left" >&2',
-  'die "Nothing was copied, because these files are left from an earlier export. Delete them. If one is your own, remove its line “Made by Quorate”."',
+  `die 'Nothing was copied, because these files are from Quorate, but not from this export. Delete them. If you want to copy one, remove its line "Made by Quorate".'`,
 ]);
 
 /** Checks all hosts in `$chosen`, and stops the script if one would lose something. */
 export const checkChosenHosts = (scriptPath: string): string[] => [
+  '# shellcheck disable=SC2086',
+  'refuse_leftovers $chosen',
   'for host in $chosen; do',
   '    print_check "$host" >"$archive"',
   `    as_root "$host" sh 'Nothing was copied, because this host cannot be checked:' <"$archive" >"$work/$host"`,
   '    grep " would " "$work/$host" | sed "s/^/$host: /" >&2',
   'done',
+  `! grep -q '^Left over: ' "$work"/* || die "Nothing was copied. Remove these files, and run the script again."`,
   `losses=$(for host in $chosen; do sed -n 's/^Losses: //p' "$work/$host"; done | tr , '\\n' | sort -u | paste -sd , -)`,
   'if [ -n "$losses" ]; then',
-  '    echo "copy.sh: Nothing was copied. To keep these, follow “Hosts that are already in use” in OPERATIONS.md." >&2',
+  '    echo "copy.sh: Nothing was copied. To keep these, see the section on hosts in use in OPERATIONS.md." >&2',
   `    die "If you want to lose them all, run: sh ${scriptPath} --drop \${drop:+$drop,}$losses\${1:+ $*}"`,
   'fi',
 ];

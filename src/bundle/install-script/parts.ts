@@ -42,7 +42,7 @@ const refuseLosses = defineFunction('refuse_losses PATH...', [
   '[ "$only_check" = no ] || return 0',
   'for path; do find_losses "$path" ".$path" >&2; done',
   '[ -n "$losses" ] || return 0',
-  'say "nothing was changed. To keep these, add them to the files in this folder, or see “Can these load balancers serve my ingress?” in the manual" >&2',
+  'say "nothing was changed. To keep these, add them to the files in this folder, or see the manual on load balancers that serve an ingress" >&2',
   'die "if you want to lose them all, run this on $host: sh $PWD/install.sh --drop ${drop:+$drop,}$losses"',
 ]);
 

@@ -315,7 +315,7 @@ describe('load balancer drill', () => {
 
   it('stops the first holder, because without preemption the VIP does not return', () => {
     const step = stepOf({});
-    expect(step.match(/\S+(?= --send )/g)).toEqual(['lb-1', 'lb-2,lb-3']);
+    expect(step.match(/\S+(?= --send )/g)).toEqual(['lb-1,lb-2,lb-3', 'lb-1', 'lb-2,lb-3']);
     expect(step).toContain("./on lb-1 'systemctl stop haproxy'");
     expect(step).toContain('The VIP stays on lb-2 (nopreempt). Move it back');
     expect(step).toContain("./on lb-2 'systemctl restart keepalived'");

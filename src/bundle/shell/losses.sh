@@ -24,9 +24,16 @@ statements_of() (
             done
         done
 )
+# ports_after WORD: a port keeps its address, because another address can serve something else on it.
 ports_after() {
     awk -v word="$1" '$1 == word {
-        for (at = split($2, binds, ","); at > 0; at--) { sub(/.*:/, "", binds[at]); print "port=" binds[at] }
+        for (at = split($2, binds, ","); at > 0; at--) {
+            bind = binds[at]
+            sub(/.*@/, "", bind)
+            gsub(/\[|\]/, "", bind)
+            if (bind ~ /^(\*|0\.0\.0\.0|::)?:[^:]*$/) sub(/.*:/, "", bind)
+            print "port=" bind
+        }
     }'
 }
 # provided_by PATH FILE: prints KIND=NAME for all that FILE provides as PATH, and a key's value too.

@@ -26,7 +26,13 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
         // address is really lost, and is named.
         fc.pre(shape.setting !== 'company' || !['outside', 'cloud'].includes(shape.front ?? ''));
         const { topology } = await importFiles(exportedFiles(distributionDesign(shape)));
-        expect(topology.checks.changedKeys).toBeUndefined();
+        // The import takes the subnet of k0s's VIP only if it has all addresses of the hosts.
+        // Otherwise the next export has a /32.
+        const losesPrefix =
+          installer === 'k0s' && shape.front === 'masters' && shape.setting === 'dual stack';
+        expect(topology.checks.changedKeys).toEqual(
+          losesPrefix ? [expect.stringMatching(/virtualIPs$/)] : undefined,
+        );
       }),
       { numRuns: 15 },
     );

@@ -58,7 +58,8 @@ it('holds no value that it does not show', () => {
   fc.assert(
     fc.property(ordinaryDesign.map(withTracedValues), anyParts, (design, parts) => {
       const word = encodeSnapshot(design, assess(design), parts);
-      const shown = decodeSnapshot(word)!.views.flatMap(({ verdict, wide, upright }) => [
+      const shown = decodeSnapshot(word)!.views.flatMap(({ title, verdict, wide, upright }) => [
+        title,
         verdict.said?.text,
         ...[wide, upright].map(({ picture }) => drawnSvgTexts(svgMarkup(picture))),
       ]);
