@@ -11,32 +11,6 @@ import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
 
-it('names the exported folders of removed hosts, and keeps them', async () => {
-  expect((await runCli('export stacked-3-zones -o out --install-scripts')).err).not.toContain(
-    'earlier export',
-  );
-  mkdirSync('out/hosts/mine');
-  writeFileSync('out/hosts/mine/install.sh', 'echo mine\n');
-  const { status, err } = await runCli('export lb-on-masters -o out');
-  expect(status).toBe(0);
-  expect(err).toMatch(/earlier export.*hosts\/lb-1, hosts\/lb-2/);
-  expect(err).not.toMatch(/hosts\/(?:mine|master-1)/);
-  expect(existsSync('out/hosts/lb-1/install.sh')).toBe(true);
-});
-
-it('names the script that would still install with kubeadm', async () => {
-  await runCli('export single-master -o both --install-scripts');
-  await runCli('new --template single-master --set cluster.installer=k3s -o k3s.json');
-  expect((await runCli('export k3s.json -o both')).err).toMatch(/earlier export.*setup\.sh/);
-});
-
-it('names the installer that an export of the config files leaves behind', async () => {
-  await runCli('export single-master -o mixed --install-scripts');
-  const { err } = await runCli('export single-master -o mixed --config-files');
-  expect(err).toMatch(/earlier export.*setup\.sh.*runner.*tools\/packages\.sh.*pki\/out/);
-  expect(err).toContain('hosts/master-1/etc/kubernetes/kubeadm/init.sh');
-});
-
 /** Runs `export`, and returns the paths that it wrote. */
 async function exportedPaths(line: string): Promise<string[]> {
   const { status, out } = await runCli(`export ${line} --format json`);

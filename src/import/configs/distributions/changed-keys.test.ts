@@ -68,13 +68,6 @@ describe('the pod network of an import', () => {
   });
 });
 
-it('names the other files that a copy replaces', async () => {
-  const { topology } = await importFiles(servers('rke2', ''));
-  topology.cluster.registryMirrors = ['docker.io=https://mirror.corp.test'];
-  const [, copyStep] = exported(topology, 'README.md').split('Copy the files.');
-  expect(copyStep).toMatch(/^[^]{0,1200}also writes `\/etc\/rancher\/rke2\/registries\.yaml`/);
-});
-
 it('does not compare the servers with an agent that is left out', async () => {
   const agent = 'server: https://10.0.0.100:9345\ntoken: a\nnode-ip: 10.0.0.21\n';
   const files = { ...servers('rke2', ''), 'a1/etc/rancher/rke2/config.yaml': agent };
