@@ -66,6 +66,8 @@ provided_by() {
 # It never prints a key's value, which can be a secret.
 find_losses() {
     [ -f "$1" ] || return 0
+    # Without awk, the pipes below would find no loss.
+    command -v awk >/dev/null || { echo "$1 cannot be checked, because awk is not installed" >&2; exit 1; }
     for item in $(provided_by "$1" "$1" | grep -vxF -e "$(provided_by "$1" "$2")" | cut -d ' ' -f 1 | tr -cd 'A-Za-z0-9=:./+_\n-' | sort -u); do
         case ,$drop, in *,"${item#*=}",*) continue ;; esac
         case $item in key=*) verb='change or lose' ;; *) verb=lose ;; esac
