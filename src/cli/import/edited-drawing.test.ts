@@ -18,15 +18,14 @@ it('names an edit of a Mermaid text that it did not apply, also without --verbos
   expect((await runCli('import moved.mmd -o moved.json')).out).toContain('was not changed');
 });
 
-// A text without its design has no goal, so losing a zone is no error there.
-it.each([
-  ['--design', 1],
-  ['', 0],
-])('warns if an edit has made the title of a Mermaid text false: %s', async (option, expected) => {
-  const { out } = await runCli(`render stacked-3-zones ${option}`);
-  writeFileSync('same.mmd', out);
-  writeFileSync('moved.mmd', out.replace(/(master-3<br\/>.*in) zone-c/, '$1 zone-a'));
-  expect((await runCli('check same.mmd')).err).not.toContain('out of date');
-  const { err, status } = await runCli('check moved.mmd');
-  expect([status, err]).toEqual([expected, expect.stringContaining('moved.mmd is out of date')]);
-});
+it.each(['--design', ''])(
+  'warns if an edit has made the title of a Mermaid text false: %s',
+  async (option) => {
+    const { out } = await runCli(`render stacked-3-zones ${option}`);
+    writeFileSync('same.mmd', out);
+    writeFileSync('moved.mmd', out.replace(/(master-3<br\/>.*in) zone-c/, '$1 zone-a'));
+    expect((await runCli('check same.mmd')).err).not.toContain('out of date');
+    const { err, status } = await runCli('check moved.mmd');
+    expect([status, err]).toEqual([1, expect.stringContaining('moved.mmd is out of date')]);
+  },
+);
