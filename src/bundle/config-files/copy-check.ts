@@ -10,7 +10,7 @@ import {
   rancherFolder,
 } from '../distribution-configs/rancher.ts';
 import { hasAuditPolicy } from '../shell/audit-policy.ts';
-import { canLoseSomething, lossFunctions } from '../shell/losses.ts';
+import { canLoseSomething, lossFunctions } from '../install-script/losses.ts';
 import { checksumListPath } from '../zip/checksum-list.ts';
 
 const isRancherFile = (path: string): boolean =>

@@ -1,7 +1,7 @@
 import { defineFunction, shellComments } from '../../format/shell.ts';
 import { firewallFolder } from '../network/firewall.ts';
 import { hostNeeds } from '../checks/host-requirements.ts';
-import { lossFunctions } from '../shell/losses.ts';
+import { lossFunctions } from './losses.ts';
 import { replacedFilesFolder } from '../shell/remote.ts';
 
 /** This file has the shell functions that every host's `install.sh` calls, as lines of POSIX sh. */
