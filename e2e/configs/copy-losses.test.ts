@@ -118,6 +118,15 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
     expect((await type([add, copy])) || printed()).toBe(true);
   });
 
+  it('refuses a keepalived.conf that has been put back from an earlier export', async () => {
+    const { type, printed, wrongFiles } = unpackConfigFiles(designs['stacked etcd']());
+    const all = wrongFiles();
+    const putBack = typedStep(`sed -i s/10.0.0.100/10.0.0.99/ hosts/lb-2${keepalived}`);
+    expect(await type([putBack, copy])).toBe(false);
+    expect(printed()).toMatch(/hosts\/lb-2\S+ lacks the VIP 10\.0\.0\.100/);
+    expect(wrongFiles()).toEqual(all);
+  });
+
   it('copies to no host while one cannot be checked', async () => {
     const { type, printed, root } = unpackConfigFiles(designs['stacked etcd']());
     writeFileSync(`${root}/hosts/worker-1`, '');

@@ -2,13 +2,15 @@
 import { isRunningCluster } from '../../design/model/provenance/running-cluster.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { auditPolicyFile } from '../../design/site/api-server-settings.ts';
-import { assignment, defineFunction, hereDocument, shellComments } from '../../format/shell.ts';
+import { assignment, defineFunction, hereDocument, sh, shellComments } from '../../format/shell.ts';
 import { joinFileLines } from '../../format/text.ts';
 import {
   hasRunOnHost,
   kubeVipManifestPath,
   rancherFolder,
 } from '../distribution-configs/rancher.ts';
+import type { BundleFile } from '../exporter.ts';
+import { keepalivedConfPath } from '../load-balancer/keepalived.ts';
 import { hasAuditPolicy } from '../shell/audit-policy.ts';
 import { canLoseSomething, lossFunctions } from '../install-script/losses.ts';
 import { checksumListPath } from '../zip/checksum-list.ts';
@@ -23,9 +25,13 @@ const isExported = (file: string): string => `grep -qs '^# Made by Quorate' ${fi
  * prints “Leaves PATH alone” for each file that is not to be copied, and each loss of the others.
  * Its last line is “Losses: LIST” if there is one. “Left over: PATH” names a manifest of an earlier
  * export, which a server would apply.
- * @param paths all files that the export has for any host
+ * @param filesByHost the files of each host by their path, by the host's name
  */
-export function printCheckFunction(topology: Topology, paths: readonly string[]): string[] {
+export function printCheckFunction(
+  topology: Topology,
+  filesByHost: ReadonlyMap<string, ReadonlyMap<string, BundleFile>>,
+): string[] {
+  const paths = [...new Set([...filesByHost.values()].flatMap((files) => [...files.keys()]))];
   const { installer } = topology.cluster;
   const isRancher = installer === 'k3s' || installer === 'rke2';
   const isRunning = isRancher && isRunningCluster(topology);
@@ -59,7 +65,7 @@ export function printCheckFunction(topology: Topology, paths: readonly string[])
       .filter((path) => !paths.includes(path))
       .map(
         (path) =>
-          `! ${isExported(path)} || echo "Left over: ${path} is from an earlier export, and would start kube-vip. Remove it there, and its DaemonSet if the cluster has started."`,
+          `! ${isExported(path)} || echo "Left over: ${path} is from an earlier export, and would start kube-vip. Remove it there. If the cluster is running, use quorate plan instead."`,
       ),
   ];
   return [
@@ -68,6 +74,7 @@ export function printCheckFunction(topology: Topology, paths: readonly string[])
       'print_check HOST: prints a script that only reads the files of that host. A colon begins each line of a file, so that no line can end the file.',
     ),
     'print_check() {',
+    ...[...filesByHost].flatMap(([name, files]) => requireVips(name, files)),
     hereDocument('    cat', joinFileLines(onHost)),
     '    echo "drop=$drop"',
     '    for file in $checked; do',
@@ -82,6 +89,17 @@ export function printCheckFunction(topology: Topology, paths: readonly string[])
     '',
     ...refuseLeftovers,
   ];
+}
+
+/** An operator who puts an edited keepalived.conf back would give that host the earlier VIP. */
+function requireVips(name: string, files: ReadonlyMap<string, BundleFile>): string[] {
+  const lines =
+    files.get(keepalivedConfPath)?.content.matchAll(/^ +([\da-f.:]+)\/\d+ dev /gm) ?? [];
+  const file = `hosts/$1${keepalivedConfPath}`;
+  return Array.from(lines).flatMap(([, vip]) => [
+    `    [ "$1" != ${sh(name)} ] || [ ! -f "${file}" ] || grep -qwF ${vip} "${file}" ||`,
+    `        die "Nothing was copied, because ${file} lacks the VIP ${vip} of the design. Export again, and add only your own sections."`,
+  ]);
 }
 
 /** A zip that is unpacked over an earlier one leaves the files that only the earlier one has. */

@@ -31,6 +31,8 @@ const texts = localizedTexts({
     'A reload does not load a new folder, and a restart ends this host’s open connections. Run {command}, and then test your sections.',
   others:
     '**If you have your own sections for {programs}, add them to the files in {folders} after each export, before you copy.**',
+  ownVip:
+    'Give your own `vrrp_instance` another `virtual_router_id` than the API’s. If it has a password, also give it `version 2`.',
   newHost:
     'A new load balancer lacks your file in `conf.d`, so set it up before clients can reach that host.',
   containerdTitle: 'Customise containerd',
@@ -101,6 +103,7 @@ function ownSectionsSection(site: Site, written: readonly BundleFile[]): BlockPa
           programs: joinWithOr(balancerNames(others.flat())),
           folders: joinWithAnd(folders.map(({ folder }) => inlineCode(folder))),
         }),
+      others.flat().includes('keepalived') && texts.ownVip,
       hasHaproxy && texts.newHost,
     ),
   ];
