@@ -119,6 +119,7 @@ export const checkChosenHosts = (scriptPath: string): string[] => [
   '# shellcheck disable=SC2086',
   'refuse_leftovers $chosen',
   'for host in $chosen; do',
+  '    tar -cf - "hosts/$host" >"$archive" || die "Nothing was copied, because hosts/$host cannot be read."',
   '    print_check "$host" >"$archive"',
   `    as_root "$host" sh 'Nothing was copied, because this host cannot be checked:' <"$archive" >"$work/$host"`,
   '    grep " would " "$work/$host" | sed "s/^/$host: /" >&2',
