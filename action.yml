@@ -12,7 +12,7 @@ inputs:
     description: Pages whose diagrams must be up to date, one in each line. Patterns such as docs/*.md work.
     default: ''
   fail-on:
-    description: What fails the step. With red, whatever the designer shows in red, such as a drawn host or site whose loss stops the API. The levels error, warning and unknown fail on more, and none on nothing.
+    description: What fails the step. With red, whatever the designer shows in red, such as a host, or one of several drawn sites, whose loss stops the API. The levels error, warning and unknown fail on more, and none on nothing.
     default: red
   fail-on-worse:
     description: If true, the step also fails if a design is worse than in the base, or if the base cannot be read.
