@@ -6,7 +6,6 @@ const texts = localizedTexts({
   link: 'Link copied. It contains the whole design, and no server stores it.',
   embed:
     'Embed code copied. It holds only the picture and the verdict, and does not follow later changes.',
-  failed: 'Nothing was copied: {error}. Try again.',
   long: 'Link copied ({length} characters). Some chat and mail programs cut links after 2,000. Test the link where you paste it, or send the design file from Export.',
   linkOnlyHere:
     'Link copied. It works only on this computer, where Quorate runs. Send others the design file or a picture from Export.',
@@ -20,16 +19,12 @@ export async function copyLinkOrEmbedCode(
   const { notify, set, language } = session.getState();
   const { topology } = document.getState();
   const { addresses, notes, workers, legend, ports } = preferences.getState().drawnPicture;
-  const making = import('../export/share-link-or-embed-code.ts')
-    .then(({ embedCode, linkToShare }) =>
+  const making = import('../export/share-link-or-embed-code.ts').then(
+    ({ embedCode, linkToShare }) =>
       what === 'link'
         ? linkToShare(topology)
         : embedCode(topology, language, { addresses, notes, workers, legend, ports }),
-    )
-    .catch((error: unknown) => {
-      const reason = message(texts.failed, { error: String(error) });
-      return { ok: false, message: reason } as const;
-    });
+  );
   const isCopied = await writeClipboard(
     making.then((made) => (made.ok ? made.text : Promise.reject(new Error('no link')))),
   ).then(
