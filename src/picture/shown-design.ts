@@ -6,7 +6,7 @@ import { maskSecrets } from '../design/model/secrets/secrets.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { memoizeWeak } from '../design/model/utils/memoize.ts';
 
-/** What stands in a text in place of an address. */
+/** The text that replaces an address. */
 export const addressMask = '…';
 
 /** A design as a picture, diagram or table may show it. */

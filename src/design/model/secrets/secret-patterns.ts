@@ -1,7 +1,7 @@
 export const secretKinds = ['privateKey', 'token', 'certificateKey', 'password'] as const;
 export type SecretKind = (typeof secretKinds)[number];
 
-/** What stands in place of a secret. */
+/** The text that replaces a secret. */
 export const secretMask = '***';
 
 interface Pattern {
