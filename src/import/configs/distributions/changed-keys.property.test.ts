@@ -30,9 +30,8 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
         // Otherwise the next export has a /32.
         const losesPrefix =
           installer === 'k0s' && shape.front === 'masters' && shape.setting === 'dual stack';
-        expect(topology.checks.changedKeys).toEqual(
-          losesPrefix ? [expect.stringMatching(/virtualIPs$/)] : undefined,
-        );
+        const changed = topology.checks.changedKeys?.map((key) => key.split('.').at(-1));
+        expect(changed).toEqual(losesPrefix ? ['virtualIPs'] : undefined);
       }),
       { numRuns: 15 },
     );
