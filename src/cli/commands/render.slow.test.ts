@@ -127,7 +127,9 @@ describe('quorate render --view canvas', () => {
   it('draws failures, and only what is asked for', async () => {
     const { out } = await render('--fail', 'host:master-1', '--no-title', '--no-addresses');
     expect(out).toContain('needs 2 of 3 &#183; 2 up');
-    expect(out).toContain('Until master-1 returns, the next failure can stop the API.');
+    const verdict = 'Until master-1 returns, the next failure can stop the API.';
+    expect(out).not.toContain(verdict);
+    expect((await render('--fail', 'host:master-1')).out).toContain(verdict);
     expect(out).not.toContain('>10.0.0.11<');
     const { out: cut } = await render('--isolate', 'zone-b');
     expect(cut).toContain('>zone-b &#183; isolated<');
