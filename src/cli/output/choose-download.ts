@@ -15,8 +15,10 @@ const flagNames = { configs: 'config-files', installer: 'install-scripts' } as c
 
 export interface ChosenDownload {
   readonly download: BundleDownload;
-  /** Names the download if no flag did, or says that the flag has no effect. */
+  /** Says that an earlier export has decided, or that the flag has no effect. */
   readonly notes: readonly Message[];
+  /** Names the other download, if this one is only the default. An agent's tool describes both. */
+  readonly hint?: Message;
 }
 
 /**
@@ -42,7 +44,7 @@ export async function chooseDownload(
   if (named !== undefined) return { download: named, notes: [] };
   return (await hasInstallScripts(output))
     ? { download: 'installer', notes: [message(texts.kept, { output, flag: spelled.configs })] }
-    : { download: 'configs', notes: [message(texts.configs, { flag: spelled.installer })] };
+    : { download: 'configs', notes: [], hint: message(texts.configs, { flag: spelled.installer }) };
 }
 
 /** False for the export of a design with only one download, because nobody chose its kind. */
