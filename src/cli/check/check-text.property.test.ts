@@ -41,7 +41,7 @@ it('begins with the verdict, hides no rule, and gives only true advice', async (
       notes.filter(({ rule }) => !out.includes(rule) && !ruleById.get(rule)?.gap).length,
     );
     for (const { rule } of diagnostics.filter((each) => each.severity !== 'info'))
-      expect(out).toContain(` [${rule}]`);
+      expect(out).toMatch(new RegExp(`^(?:error|warning|to fill in) \\[${rule}\\]`, 'm'));
     const verbose = (await runCli('check a.json --verbose')).out;
     for (const { message } of diagnostics) expect(verbose).toContain(message);
 
