@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { runCommands } from '../../../testing/edits/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { applyCommand } from '../apply.ts';
 import type { Command } from '../command.ts';
@@ -48,4 +49,17 @@ it('keeps the number of voters odd when masters have etcd members', () => {
   const stacked = topology().zones(3).stacked(3).build();
   expect(countOfKind(changeLayer(stacked, 'control-plane', planGrowLayer), 'etcd')).toBe(5);
   expect(countOfKind(changeLayer(stacked, 'control-plane', planShrinkLayer), 'etcd')).toBe(1);
+});
+
+it('gives a master its stacked etcd member back, instead of adding a host', () => {
+  const stacked = topology().zones(3).stacked(3).build();
+  const { id, host } = indexTopology(stacked).etcdMembers[1]!;
+  const grown = changeLayer(
+    runCommands(stacked, { type: 'remove', ids: [id] }),
+    'etcd',
+    planGrowLayer,
+  )!;
+  expect(grown.hosts).toEqual(stacked.hosts);
+  expect(indexTopology(grown).etcdMembers.map((each) => each.host)).toContain(host);
+  expect(grown.etcdClusters[0]?.members).toHaveLength(3);
 });

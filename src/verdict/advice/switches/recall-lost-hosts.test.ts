@@ -15,6 +15,7 @@ import { devicesIn } from '../../../design/model/load-balancing/devices.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import { isExample } from '../../../design/model/provenance/example-values.ts';
 import { hasOwnName, namedElementsOf } from '../../../design/model/provenance/suggested-names.ts';
+import { templates } from '../../../design/model/templates/registry.ts';
 import { designFromPastedHosts, hostsAsLines } from '../../../testing/edits/pasted-rows.ts';
 import { SwitchingUser } from '../../../testing/edits/switching-user.ts';
 import { withLostHosts } from './recall-lost-hosts.ts';
@@ -82,6 +83,33 @@ it('names the host in the label of “Add another”, and returns its note', () 
   );
   user.edit(command);
   expect(user.design.notes).toMatchObject([{ text: 'has the GPU', on: user.host('elm').id }]);
+});
+
+const addBalancer = (user: SwitchingUser) =>
+  grow(user, planGrowLayer(user.index, idsOf(user.index.loadBalancers)));
+const balancerOn = (user: SwitchingUser, name: string) =>
+  user.index.loadBalancers.find(({ host }) => host === user.host(name).id)!;
+
+it('returns a template’s host once, if it had other settings than a new one', () => {
+  const user = new SwitchingUser(templates.find(({ id }) => id === 'stacked-3-zones')!.build());
+  user.edit((draft) => draft.patch('components', balancerOn(user, 'lb-1').id, { priority: 150 }));
+  remove(user, 'lb-1');
+  expect(addBalancer(user)).toEqual(['lb-1']);
+  expect(balancerOn(user, 'lb-1').priority).toBe(150);
+  user.edit(planTypedName(user.index, user.host('lb-1').id, 'front'));
+  expect(addBalancer(user)).toEqual([]);
+  remove(user, 'worker-2');
+  expect(addWorker(user)).toEqual([]);
+});
+
+it('undoes no later edit of the layer, and repeats no priority', () => {
+  const user = company();
+  const { priority } = balancerOn(user, 'nf-lb01');
+  remove(user, 'nf-lb01');
+  user.choose('software', 'nginx');
+  user.edit((draft) => draft.patch('components', balancerOn(user, 'nf-lb02').id, { priority }));
+  addBalancer(user);
+  expect(balancerOn(user, 'nf-lb01')).toMatchObject({ software: 'nginx', priority: priority - 10 });
 });
 
 it('returns the latest loss first, and each host once', () => {

@@ -1,4 +1,4 @@
-/** A role that grows again first gets back the typed hosts that it last lost, from the undo history. */
+/** A role that grows again first gets back the hosts that it last lost, from the undo history. */
 import type { Command } from '../../../design/commands/command.ts';
 import { DesignDraft } from '../../../design/commands/draft.ts';
 import { addressRows } from '../../../design/commands/series/follow-addresses.ts';
@@ -10,9 +10,11 @@ import { localizedTexts, message } from '../../../design/model/message.ts';
 import { hasNoRealAddress } from '../../../design/model/provenance/example-values.ts';
 import { hasOwnName, namedElementsOf } from '../../../design/model/provenance/suggested-names.ts';
 import type { Host, Topology } from '../../../design/model/topology.ts';
+import { sameValue } from '../../../design/model/utils/same-value.ts';
 import type { Departure } from './departure.ts';
 import { movedWithNetwork } from './moved-addresses.ts';
 import { recallHosts } from './recall-hosts.ts';
+import { recallRoles, settingsOfHost } from './recall-roles.ts';
 
 const texts = localizedTexts({ back: '{label} (brings back {names})' });
 
@@ -23,7 +25,7 @@ const isTyped = (topology: Topology, host: Host): boolean =>
   hasOwnName(topology, host) || !hasNoRealAddress(topology, host);
 
 /**
- * The typed hosts that have left, the latest loss first. A host is left out if it has returned since, or
+ * The hosts that have left, the latest loss first. A host is left out if it has returned since, or
  * if another host has its name or a typed address of it.
  * @param now the design after the edit that adds hosts to `present`
  */
@@ -38,6 +40,7 @@ function* lostHosts(
     hosts.forEach(({ name }) => names.add(name.toLowerCase()));
   addNames(present.topology.hosts);
   addNames(now.topology.hosts.filter((each) => !hasNoRealAddress(now.topology, each)));
+  const laterNames = new Set<string>();
   const addresses = new Set(addressRows(now).flatMap(({ real }) => real));
   const later = [present.topology];
   for (const design of past.slice(-mostSteps).toReversed()) {
@@ -47,9 +50,14 @@ function* lostHosts(
       const nextNames = new Set(next.hosts.map(({ name }) => name));
       // A list has replaced all hosts, so earlier ones belong to another cluster.
       if (!design.hosts.some(({ name }) => nextNames.has(name))) return;
+      for (const name of nextNames) laterNames.add(name);
       const typed = typedIn(design);
-      const gone = typed.filter(
-        ({ id, name }) => !nextIds.has(id) && !names.has(name.toLowerCase()),
+      // A name that Quorate has made up again hides no typed host, but it hides an untyped one.
+      const gone = design.hosts.filter(
+        (host) =>
+          !nextIds.has(host.id) &&
+          !names.has(host.name.toLowerCase()) &&
+          (isTyped(design, host) || !laterNames.has(host.name)),
       );
       const departure = gone.length > 0 && departureFrom(design, later);
       if (departure)
@@ -107,13 +115,22 @@ export function recallLostHosts(
       alike.find(({ name }) => name === old.name) ??
       unnamed.find(({ failureDomain }) => failureDomain === old.failureDomain) ??
       unnamed[0];
-    if (host === undefined) continue;
+    if (host === undefined || returned.includes(old.name)) continue;
+    // A host without a typed name or address returns only to a layer that grows, and only if it had
+    // other settings than the made-up one.
+    const isWorthIt =
+      isTyped(departure.left.topology, old) ||
+      (present.topology.hosts.some((each) => roleOfHost(present, each) === role) &&
+        !sameValue(settingsOfHost(departure.left, old), settingsOfHost(index, host)));
+    if (!isWorthIt) continue;
     const components = index.componentsOnHost.get(host.id) ?? [];
     const main = components.filter(({ kind }) => kind === role);
     recallHosts(draft, departure, main, () => old);
     const { name } = draft.index.hosts.get(host.id)!;
     for (const each of components)
       if (each.name === host.name) draft.patch('components', each.id, { name });
+    // A host with its own name has returned with a switch, which has chosen its settings.
+    if (!hasOwnName(index.topology, host)) recallRoles(draft, departure, old, host.id);
     returned.push(name);
     madeUp.delete(host);
     if (madeUp.size === 0) break;
