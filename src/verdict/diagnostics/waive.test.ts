@@ -46,6 +46,12 @@ describe('waiveCommand', () => {
     expect(afterWaiving(withWaivers(one, other, elsewhere), all)).toEqual([elsewhere, all]);
   });
 
+  it('narrows an edited waiver of the whole rule to one element', () => {
+    const before = withWaivers(all, other);
+    const command = waiveCommand(before, one, title, [], before.checks.waivers[0]);
+    expect(waiversAfter(before, command)).toEqual([other, one]);
+  });
+
   it('is refused without a reason', () => {
     const before = withWaivers();
     const command = waiveCommand(before, { ...one, reason: ' ' }, title, []);

@@ -1,7 +1,7 @@
 import { ShieldOff, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { removeWaiverCommand } from '../../../verdict/diagnostics/waive.ts';
-import { waiverOf } from '../../../design/model/requirements/waivers.ts';
+import { isAcceptance, waiverOf } from '../../../design/model/requirements/waivers.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useDocument, useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -117,7 +117,9 @@ function UnusedWaiverRow({
         <button type="button" data-walk={row} tabIndex={tabIndex} className={styles['main']}>
           <ShieldOff size={15} aria-hidden />
           <span className={styles['message']}>
-            {t('unused', { rule: say(title), about })}
+            {isAcceptance(waiver)
+              ? t('accepted.dormant', { who: about })
+              : t('unused', { rule: say(title), about })}
             <span className={styles['why']}>{t('reason', { reason: waiver.reason })}</span>
           </span>
           <span className={styles['rule']}>{waiver.rule}</span>
