@@ -136,3 +136,25 @@ test.describe('on a phone', () => {
     await expect(designer.canvas.shapes('rack')).toHaveCount(3);
   });
 });
+
+test('Escape and the browser’s Back close the dialog, and lose no answer', async ({ designer }) => {
+  const { page } = designer;
+  await designer.runCommand('find-design');
+  const dialog = page.getByRole('dialog', { name: question });
+  const both = dialog.getByRole('button', { name: 'One zone and one host' });
+  const list = dialog.getByRole('textbox', { name: 'List of hosts' });
+  const hosts = ['a', 'b', 'c'].map((zone, at) => `cp-${zone}\t10.20.1.1${at}\tsite-${zone}`);
+  await both.click();
+  await dialog.getByRole('button', { name: 'Add a zone', exact: true }).click();
+  await expect(dialog.getByRole('listitem').first()).toContainText('a host while a zone is down');
+  await dialog.getByText('Use your own hosts').click();
+  await list.fill(hosts.join('\n'));
+  await list.blur();
+  for (const leave of [() => page.keyboard.press('Escape'), () => page.goBack()]) {
+    await leave();
+    await expect(dialog).toBeHidden();
+    await designer.runCommand('find-design');
+    await expect(both).toHaveAttribute('aria-pressed', 'true');
+    await expect(list).toHaveValue(hosts.join('\n'));
+  }
+});

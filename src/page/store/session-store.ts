@@ -9,6 +9,7 @@ import type {
   FailureDomainKind,
   Topology,
 } from '../../design/model/topology.ts';
+import type { Goal } from '../../verdict/goal/goal.ts';
 import type { Assessment } from './assessment.ts';
 import type { ShownComparison } from './comparison.ts';
 import type { Imported } from './imported.ts';
@@ -99,6 +100,14 @@ export interface DiskState {
   readonly reason?: Message;
 }
 
+/** What the user has entered in “What must it survive?” while the design `designId` was open. */
+export interface GoalAnswers {
+  readonly designId: string;
+  readonly goal: Goal;
+  /** The text of the pasted hosts. */
+  readonly hostList: string;
+}
+
 /** State that lasts as long as the page. It is neither saved nor undone. */
 interface SessionData {
   /** The language of the page. Set only after its translations have loaded. */
@@ -119,6 +128,8 @@ interface SessionData {
   /** Whether the inspector is open. It hides `panel`, which reappears when the inspector closes. */
   readonly inspecting: boolean;
   readonly dialog: OpenDialog | null;
+  /** Outlasts its dialog, so that closing the dialog loses nothing. */
+  readonly goalAnswers: GoalAnswers | null;
   readonly mode: Mode;
   /** Null unless the open design was imported since the page was loaded. */
   readonly imported: Imported | null;
@@ -208,6 +219,7 @@ export function createSessionStore(): SessionStore {
     panel: null,
     inspecting: false,
     dialog: null,
+    goalAnswers: null,
     earlyKeys: [],
     imported: null,
     askedProblem: null,

@@ -9,12 +9,21 @@ import styles from './goal.module.css';
 import type { QuestionProps } from './question.tsx';
 import { texts } from './texts.ts';
 
+export interface HostListProps extends QuestionProps {
+  readonly hostList: string;
+  readonly onHostList: (text: string) => void;
+}
+
 /** A field for pasting the user's existing hosts. The suggested designs then use these hosts. */
-export function ExistingHostsField({ goal, onChange }: QuestionProps): ReactElement {
+export function ExistingHostsField(props: HostListProps): ReactElement {
+  const { goal, onChange, hostList: text, onHostList: setText } = props;
   const t = useTexts(texts);
   const { say } = useText();
-  const [text, setText] = useState('');
-  const [problem, setProblem] = useState<Message | null>(null);
+  const [hadText] = useState(text.trim() !== '');
+  const [problem, setProblem] = useState<Message | null>(() => {
+    const pasted = hadText ? withPastedHosts(goal, text) : undefined;
+    return pasted?.ok === false ? pasted.message : null;
+  });
   const applyHostList = (next: string): void => {
     setText(next);
     if (next.trim() === '') {
@@ -27,7 +36,7 @@ export function ExistingHostsField({ goal, onChange }: QuestionProps): ReactElem
     if (pasted.ok) onChange(pasted.goal);
   };
   return (
-    <details className={styles['limits']}>
+    <details className={styles['limits']} open={hadText}>
       <summary>{t('own.hosts')}</summary>
       <TextField
         label={t('own.list')}

@@ -1,10 +1,10 @@
 import { X } from 'lucide-react';
-import { useRef, useState, type ReactElement } from 'react';
-import { goalOfDesign } from '../../../verdict/goal/goal-of-design.ts';
+import { useRef, type ReactElement } from 'react';
+import type { Goal } from '../../../verdict/goal/goal.ts';
+import { useCloseOnBack } from '../../platform/react/use-close-on-back.ts';
 import { useJob } from '../../platform/react/use-job.ts';
-import { useDocument, useSession, useText } from '../../platform/react/workspace.tsx';
+import { useSession, useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { dialogData } from '../../store/open-dialog.ts';
 import { FullWindow } from '../../ui/full-window.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { SuggestedDesignList } from './answer.tsx';
@@ -12,6 +12,7 @@ import styles from './goal.module.css';
 import { ImpossibleGoalNotice } from './impossible-goal-notice.tsx';
 import { GoalQuestions } from './questions.tsx';
 import { texts } from './texts.ts';
+import { useGoalAnswers } from './use-goal-answers.ts';
 
 /** Asks what the control plane must survive, and shows the smallest designs that do. */
 export function GoalDialog(): ReactElement {
@@ -19,12 +20,9 @@ export function GoalDialog(): ReactElement {
   const { say } = useText();
   const set = useSession((state) => state.set);
   const close = (): void => set({ dialog: null });
-  const topology = useDocument((state) => state.topology);
-  const survive = useSession(({ dialog }) => dialogData(dialog, 'goal')?.survive);
-  const [goal, setGoal] = useState(() => ({
-    ...goalOfDesign(topology),
-    ...(survive && { survive }),
-  }));
+  useCloseOnBack(close);
+  const [{ goal, hostList }, answerWith] = useGoalAnswers();
+  const setGoal = (next: Goal): void => answerWith({ goal: next });
   const { latest, error } = useJob('designs', goal);
   const result = useRef<HTMLElement>(null);
   // Shows the previous result until the new one is computed, so that the layout does not jump.
@@ -38,7 +36,12 @@ export function GoalDialog(): ReactElement {
           <IconButton icon={X} label={t('close')} shortcut="Escape" onClick={close} />
         </header>
         <div className={styles['columns']}>
-          <GoalQuestions goal={goal} onChange={setGoal} />
+          <GoalQuestions
+            goal={goal}
+            onChange={setGoal}
+            hostList={hostList}
+            onHostList={(text) => answerWith({ hostList: text })}
+          />
           <section ref={result} className={styles['answer']} aria-busy={latest?.input !== goal}>
             <h2 aria-live="polite">{heading}</h2>
             {error !== null && <p role="alert">{t('failed')}</p>}

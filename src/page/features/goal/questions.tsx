@@ -12,14 +12,15 @@ import { NumberField } from '../../ui/number-field.tsx';
 import styles from './goal.module.css';
 import { AdvancedGoalQuestions } from './advanced-goal-questions.tsx';
 import { NetworkQuestions } from './network-questions.tsx';
-import { ExistingHostsField } from './existing-hosts-field.tsx';
-import { GoalQuestion, useZoneNouns, type QuestionProps } from './question.tsx';
+import { ExistingHostsField, type HostListProps } from './existing-hosts-field.tsx';
+import { GoalQuestion, useZoneNouns } from './question.tsx';
 import { RegionLatencyFields } from './round-trip.tsx';
 import { texts } from './texts.ts';
 import { ZoneNameFields } from './zone-name-fields.tsx';
 
 /** The form for the goal. Each change recomputes the designs, so there is no submit button. */
-export function GoalQuestions({ goal, onChange }: QuestionProps): ReactElement {
+export function GoalQuestions(props: HostListProps): ReactElement {
+  const { goal, onChange } = props;
   const t = useTexts(texts);
   const { pick } = useText();
   const set = (patch: Partial<Goal>): void => onChange({ ...goal, ...patch });
@@ -45,7 +46,7 @@ export function GoalQuestions({ goal, onChange }: QuestionProps): ReactElement {
         </div>
         <ZoneNameFields goal={goal} onChange={onChange} />
         {goal.kind === 'region' && <RegionLatencyFields goal={goal} onChange={onChange} />}
-        <ExistingHostsField goal={goal} onChange={onChange} />
+        <ExistingHostsField {...props} />
       </GoalQuestion>
       <GoalQuestion title={t('hosts.question')}>
         <HostLimitField value={goal.mostHosts} onChange={(mostHosts) => set({ mostHosts })} />
