@@ -60,9 +60,14 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   await page.keyboard.press('Enter');
   await expect(library.row('Hangzhou')).toContainText(partOfLabel('library:openNow'));
 
-  await library.button('duplicateNamed', { name: 'Munich' }).click();
+  // Two clicks in one task, as a double click on a slow computer, make one copy.
+  await library.button('duplicateNamed', { name: 'Munich' }).evaluate((button: HTMLElement) => {
+    button.click();
+    button.click();
+  });
   await expect(designer.designName).toHaveText(copy);
   await library.open();
+  await expect(library.row(copy)).toHaveCount(1);
   await library.button('duplicateNamed', { name: 'Munich' }).click();
   await expect(designer.designName).toHaveText(secondCopy);
   await library.open();

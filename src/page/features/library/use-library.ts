@@ -61,6 +61,7 @@ export function useLibrary(
   const [note, tell] = useState<LibraryNote | null>(null);
   const saveState = useSession((state) => state.saveState);
   const reading = useRef<Promise<readonly ListedDesign[]>>(Promise.resolve([]));
+  const isCopying = useRef(false);
   // Each reading waits for the one before it, so that an older list never replaces a newer one.
   const reload = useCallback(() => {
     reading.current = reading.current
@@ -122,7 +123,10 @@ export function useLibrary(
       });
     },
     duplicate(design) {
-      runAndReport(async () => {
+      // The second click of a double click comes before the list has the first copy.
+      if (isCopying.current) return;
+      isCopying.current = true;
+      const copy = async (): Promise<null> => {
         const taken = new Set((designs ?? []).map((other) => other.name));
         // The copy of an unnamed design stays unnamed, so that its title follows its edits.
         const name = isDefaultDesignName(design.name)
@@ -138,7 +142,8 @@ export function useLibrary(
         onOpen(id, topology);
         session.getState().notify('info', message(copyText));
         return null;
-      });
+      };
+      runAndReport(() => copy().finally(() => (isCopying.current = false)));
     },
     rescue(design) {
       runAndReport(async () => {
