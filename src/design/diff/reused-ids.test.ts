@@ -30,11 +30,28 @@ function withHost(host: Partial<Host>, hasNewRole = true): Topology {
 const hostChanges = (after: Topology): string[] =>
   diffTopologies(before, after).elements.flatMap(({ id, change }) => (id === old.id ? change : []));
 
-it('tells two hosts with one id apart only if name, addresses and roles all differ', () => {
+it('tells two hosts with one id apart if name and address differ', () => {
   expect(hostChanges(withHost(other))).toEqual(['added', 'removed']);
-  expect(hostChanges(withHost(other, false))).toEqual(['changed']);
+  expect(hostChanges(withHost(other, false))).toEqual(['added', 'removed']);
   expect(hostChanges(withHost({ name: other.name }))).toEqual(['changed']);
   expect(hostChanges(withHost({ addresses: other.addresses }))).toEqual(['changed']);
+});
+
+it('shows a new name in a sketch without addresses as a change', () => {
+  const [was, is] = ['a', 'b'].map((name) => withHost({ name, addresses: [] }, false));
+  expect(diffTopologies(was!, is!).elements).toMatchObject([{ change: 'changed' }]);
+});
+
+it('shows no component as moved or renamed if a new host’s component has its id', () => {
+  const after: Topology = {
+    ...before,
+    hosts: before.hosts.map((each) => (each === old ? { ...old, ...other, id: 'new' } : each)),
+    components: before.components.map((it) => (it === worker ? { ...it, host: 'new' } : it)),
+  };
+  const changes = diffTopologies(before, after).elements.map(({ change }) => change);
+  expect(changes).toEqual(['added', 'removed', 'added', 'removed']);
+  const { key } = listChanges(before, after)[0]!;
+  expect(cherryPickChange(before, after, key).topology).toEqual(after);
 });
 
 it('lists each of the two hosts with its roles', () => {
