@@ -91,3 +91,32 @@ test('a plan starts from a pasted list, and never from the empty page', async ({
   await changes.show('steps');
   await expect(changes.root).toContainText(partOfLabel('changes:plan.chooseRunning'));
 });
+
+test('a plan asks which version runs, and a replaced master is no rename', async ({ designer }) => {
+  const { page, changes, canvas } = designer;
+  const paste = async (...rows: string[]): Promise<void> => {
+    await designer.runCommand('paste-rows');
+    const dialog = page.getByRole('dialog', namedBy('hosts:paste.title'));
+    const text = dialog.getByRole('textbox', namedBy('hosts:paste.text'));
+    await text.fill(['Host\tIP\tRole', ...rows].join('\n'));
+    await text.blur();
+    await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: rows.length })).click();
+    await expect(dialog).toBeHidden();
+  };
+  const master = (at: number): string => `m${at}\t10.30.0.1${at}\tmaster`;
+  await paste('lb01\t10.30.0.5\thaproxy', ...[1, 2, 3].map(master));
+  await paste('w1\t10.30.0.21\tworker');
+  await changes.saveVersion('Running today');
+  await canvas.select(canvas.shape('host', 'm3'));
+  await page.keyboard.press('Delete');
+  await paste(master(4));
+
+  await designer.chooseFromMenu('plan-change');
+  const question = changes.root.getByRole('region', namedBy('changes:plan.whichRuns'));
+  await expect(question.getByRole('button')).toHaveText([asPasted.en, 'Running today']);
+  await question.getByRole('button', { name: 'Running today' }).click();
+  await expect(changes.root).toContainText('Add master m4');
+  await expect(changes.root).not.toContainText('Add 1 worker');
+  await changes.show('changes');
+  await expect(changes.rows).toContainText([/^m4New/, /^m3Removed/]);
+});

@@ -41,7 +41,7 @@ export const planTexts = {
   leftovers: {
     en: 'Each host keeps the files that install.sh replaces in `{folder}`. A rollback leaves these copies, the plan’s journal and the uploaded folders. It also leaves installed packages with their system settings, ports opened in firewalld or ufw, and the spread of CoreDNS.',
   },
-  obstacles: { en: 'Cannot be changed in place' },
+  obstacles: { en: 'What stands in the way' },
   problems: { en: 'Errors to correct first' },
   inFiles: { en: '{message} This concerns the files in {folder}.' },
   before: { en: 'Before' },

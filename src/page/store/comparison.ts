@@ -41,6 +41,8 @@ export interface ShownComparison {
   readonly tab?: 'changes' | 'meaning' | 'steps';
   /** Notes on content of the compared text or file that the comparison does not show. */
   readonly notes?: readonly Message[];
+  /** The states that may run, if `before` is only a guess among them. A plan asks first. */
+  readonly mayRun?: readonly ComparedState[];
   /** Opens the compared file or link as a separate design instead. */
   readonly openApart?: () => void;
   readonly decided?: Decided;

@@ -32,7 +32,7 @@ function lossTexts(after: Topology): string[] {
 it('names the change that is fatal, and calls the others harmless', () => {
   const theirs = runCommands(mine, move('host-m3', 'zone-b'), setAddress('host-lb2', '10.0.0.77'));
   expect(effectTexts(theirs)).toEqual([
-    '! Fails if zone-b is lost: only 1 of 3 etcd members is left.',
+    '! With this change alone: Fails if zone-b is lost: only 1 of 3 etcd members is left.',
     'The failure tolerance stays the same.',
   ]);
   expect(compareVerdicts(mine, theirs)).toMatchObject({
@@ -47,6 +47,12 @@ it('names the change that is fatal, and calls the others harmless', () => {
     'zone-b works stops',
     'zone-c works works',
   ]);
+});
+
+it('raises no alarm for changes that make up for each other', () => {
+  const swapped = runCommands(mine, move('host-m3', 'zone-b'), move('host-m2', 'zone-c'));
+  const alone = expect.stringMatching(/^With this change alone: Fails if zone-/);
+  expect(effectTexts(swapped)).toEqual([alone, alone]);
 });
 
 it('finds changes that are fatal only together', () => {

@@ -13,6 +13,7 @@ import { AcceptOrUndoAllButtons } from './changes-line.tsx';
 import styles from './changes.module.css';
 import { ChangeImpact } from './change-impact.tsx';
 import { ComparisonSidePicker } from './comparison-side-picker.tsx';
+import { RunningVersionQuestion } from './running-version-question.tsx';
 import { PlanSteps } from './steps.tsx';
 import { texts } from './texts.ts';
 import { useComparedStates } from './use-compared.ts';
@@ -69,7 +70,12 @@ export function ChangesPanel(places: DesignOrigins): ReactNode {
         <TabPanel value={tab}>
           {tab === 'changes' && <ChangeList compared={compared} versions={places.versions} />}
           {tab === 'meaning' && <ChangeImpact compared={compared} />}
-          {tab === 'steps' && <PlanSteps key={comparison.before.id} compared={compared} />}
+          {tab === 'steps' &&
+            (comparison.mayRun ? (
+              <RunningVersionQuestion comparison={comparison} />
+            ) : (
+              <PlanSteps key={comparison.before.id} compared={compared} />
+            ))}
         </TabPanel>
       </Tabs>
       {openApart !== undefined && (

@@ -34,6 +34,9 @@ type Reading = Awaited<ReturnType<ComparisonSource['read']>>;
 
 const chooser = 'choose a file';
 
+/** How many saved versions a plan offers as its start. “From” has the others. */
+const mostRivals = 3;
+
 /**
  * The “From” and “To” selectors of a comparison. Each offers the open design, its versions and
  * earlier states, other designs and files.
@@ -62,14 +65,17 @@ export function ComparisonSidePicker(props: {
     ...files.map((file) => toComparisonSource(file)),
   ];
 
+  const aligned = (state: ComparedState): ComparedState => ({
+    ...state,
+    topology: state.topology && alignIdsForComparison(state.topology, document.getState().topology),
+  });
   const setSide = (side: Side, state: ComparedState, notes: readonly Message[] = []): void => {
     const shown = comparisonIn(session.getState());
     if (shown === null) return;
     const { before, after, tab = 'changes' } = shown;
-    const design = document.getState().topology;
-    const topology = state.topology && alignIdsForComparison(state.topology, design);
     setProblem(null);
-    session.getState().compare({ before, after, tab, notes, [side]: { ...state, topology } });
+    const mayRun = side === 'after' && shown.mayRun ? { mayRun: shown.mayRun } : {};
+    session.getState().compare({ before, after, tab, notes, ...mayRun, [side]: aligned(state) });
   };
   const applyLoadedSource = (
     side: Side,
@@ -89,11 +95,25 @@ export function ComparisonSidePicker(props: {
     setFiles([...files, ...added]);
     if (added[0] !== undefined) setSide(side, added[0], chosen.notes);
   };
+  /** Starts from the first of `sources`, and leaves it to a plan to ask whether another one runs. */
+  const applyLikelySources = (sources: ComparisonSource[], readings: Reading[]): void => {
+    applyLoadedSource('before', sources[0]!, readings[0]!);
+    const mayRun = sources.flatMap(({ id, name }, at) => {
+      const reading = readings[at]!;
+      return reading.ok ? aligned({ id, name, topology: reading.topology }) : [];
+    });
+    const shown = comparisonIn(session.getState());
+    if (shown !== null && mayRun.length > 1) session.getState().compare({ ...shown, mayRun });
+  };
   const preselectBeforeSide = useEffectEvent(() => {
     const first = known?.[1];
     const isUnchosen = sides.every((side) => comparison[side] === now);
     if (first === undefined || first.isOnlyOnRequest || !isUnchosen) return;
-    void first.read().then((reading) => applyLoadedSource('before', first, reading));
+    const rivals = known?.filter(({ isRival }) => isRival) ?? [];
+    const sources = [first, ...rivals.slice(0, mostRivals)];
+    void Promise.all(sources.map((each) => each.read())).then((readings) =>
+      applyLikelySources(sources, readings),
+    );
   });
   const isRead = known !== null;
   useEffect(() => {
@@ -104,7 +124,7 @@ export function ComparisonSidePicker(props: {
     sides.some((side) => comparison[side].id === versionId(each)),
   );
   const swap = (): void => {
-    const { before, after, decided: _, ...rest } = comparison;
+    const { before, after, decided: _, mayRun: __, ...rest } = comparison;
     session.getState().compare({ ...rest, before: after, after: before });
   };
   return (

@@ -69,6 +69,9 @@ export const texts = {
   plan: {
     chooseRunning:
       'Under “From”, choose the design that runs today: a version, another design or a file.',
+    whichRuns: 'Which version runs today?',
+    whichRunsText:
+      'The steps start from that version. If it is none of these, choose it under “From”.',
     description: 'These steps assume that your cluster matches “{name}”.',
     download: 'Download steps and files',
     downloading: 'Writing files…',

@@ -9,6 +9,8 @@ import type { StoredVersion } from './version-storage.ts';
 
 export const asPasted: Localized = { en: 'As pasted' };
 
+const isImported = ({ id }: StoredVersion): boolean => id.startsWith(importedPrefix);
+
 /** Returns the version for a pasted list. Its origin is `user`, so that no other version replaces it. */
 export function pastedVersion(
   designId: string,
@@ -31,10 +33,28 @@ export function likelyRunningVersion(
   versions: readonly StoredVersion[],
   design: Topology,
 ): StoredVersion | undefined {
-  const isImported = ({ id }: StoredVersion): boolean => id.startsWith(importedPrefix);
   const candidates = versions.filter((each) => isImported(each) || each.origin === 'export');
   if (!candidates.some(isImported)) return candidates[0];
   return candidates.find(
     (each) => isImported(each) || shortHashOfDesignText(each.text) !== shortTopologyHash(design),
   );
+}
+
+/**
+ * Returns the versions that may run instead of `likely`: those that the user has saved since, and
+ * that differ from `design`. A saved version can also be an idea that never ran, so a plan must ask.
+ *
+ * @param versions newest first
+ */
+export function rivalVersions(
+  versions: readonly StoredVersion[],
+  likely: StoredVersion,
+  design: Topology,
+): StoredVersion[] {
+  const saved = versions
+    .slice(0, versions.indexOf(likely))
+    .filter((each) => each.origin === 'user' && !isImported(each));
+  if (saved.length === 0) return [];
+  const known = new Set([shortTopologyHash(design), shortHashOfDesignText(likely.text)]);
+  return saved.filter(({ text }) => !known.has(shortHashOfDesignText(text)));
 }
