@@ -14,7 +14,8 @@ import { externalMembersWithFiles } from './external-etcd-steps.ts';
 const texts = localizedTexts({
   folders:
     'Each host has a folder in `hosts/` that mirrors its file system. For example, {source} becomes {path} on {host}.',
-  final: 'The files already contain your names and addresses, so you do not need to edit them.',
+  final:
+    'The files already contain the design’s names and addresses, so you do not need to edit them.',
   noSecret: 'They contain no secrets.',
   draft: 'The files are not ready until you have entered the missing values and exported again.',
   edited: '**A step changes the following files on their hosts:**',
