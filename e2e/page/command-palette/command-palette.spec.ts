@@ -90,3 +90,28 @@ test('a setting is found by its name, and its field has the focus', async ({ des
   await expect(inspector.text('network.dnsServers')).toBeFocused();
   await expect(inspector.text('network.dnsServers')).toBeInViewport();
 });
+
+test('a choice and a rule are found, and open their place', async ({ unopened: designer }) => {
+  const { page, rules } = designer;
+  await designer.startFrom('stacked-3-zones');
+  const go = async (query: string, first: string): Promise<void> => {
+    await page.keyboard.press('Control+k');
+    const palette = page.getByTestId(testIds.commandPalette);
+    await palette.getByRole('combobox').fill(query);
+    await expect(palette.getByRole('option').first()).toContainText(first);
+    await page.keyboard.press('Enter');
+    await expect(palette).toBeHidden();
+  };
+  const focusIn = (property: string) => page.locator(`[data-property="${property}"] :focus`);
+  await go('k3s', 'Installer');
+  await expect(focusIn('cluster.installer')).toBeVisible();
+  await go('external etcd', 'etcd topology');
+  await expect(focusIn('etcd-cluster.placement')).toBeVisible();
+  await go('nginx', 'Software');
+  await expect(focusIn('load-balancer.software')).toBeVisible();
+  await go('proxy on each node', 'API endpoint');
+  await expect(designer.frontChoice('nodeProxy')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await go(sharedDomain.id, sharedDomain.title.en);
+  await expect(rules.title(sharedDomain.title.en)).toBeVisible();
+});

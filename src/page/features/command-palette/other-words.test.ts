@@ -34,6 +34,8 @@ it.each([
   ['save topology', 'save-file'],
   ['compare', 'show-library'],
   ['restore', 'plan-change'],
+  ['what must it survive', 'find-design'],
+  ['downtime', 'show-analysis'],
   ['cidr', 'show-hosts'],
   ['fix all', 'fix-all-safe'],
 ])('finds actions by words that their labels no longer have: %s', (query, id) => {

@@ -9,6 +9,8 @@ const synonyms: readonly (readonly [word: string, ...others: readonly string[]])
   ['load balancer', 'proxy'],
   ['failure domain', 'place'],
   ['DNS name of the API', 'API endpoint', 'controlPlaneEndpoint'],
+  ['Cluster name', 'rename the cluster'],
+  ['集群名称', '重命名集群'],
   ['Must survive', 'goal', 'profile'],
   ['必须承受', '可用性目标'],
   ['API 的域名', 'API 入口'],
