@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { indexSections, type ManualSection } from '../../src/page/manual/search-index.ts';
 import { requiredLanguageCases } from '../../src/testing/texts/may-lack-chinese.ts';
+import { rules } from '../../src/verdict/diagnostics/registry.ts';
 import { manualTexts } from './vite-manual.mjs';
 
 const files = manualTexts();
@@ -22,6 +23,7 @@ const questions = [
   ['renew certificates', '证书续期', /#renew-the-certificates$/],
   ['offline install', '离线安装', /#install-offline/],
   ['connect load balancer', '连接负载均衡器', /#connect-a-load-balancer/],
+  ['change VIP address', '更换 VIP 地址', /#change-the-vips-address$/],
   ['How do I add a node?', '如何添加节点？', /#add-a-node$/],
 ] as const;
 
@@ -47,6 +49,10 @@ describe.each(languages)('the search in %s', (language, column) => {
       );
     },
   );
+
+  it('finds every rule first by its id', () => {
+    expect(rules.filter(({ id }) => !search(id)[0]?.id.endsWith(`#${id}`))).toEqual([]);
+  });
 
   it.each(['xyzzy', '?!', ''])('finds nothing for “%s”', (query) => {
     expect(search(query)).toEqual([]);

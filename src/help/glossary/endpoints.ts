@@ -23,7 +23,27 @@ export const endpointTerms: readonly WrittenTerm[] = [
       'If the holder is silent for about three seconds, the next host takes the VIP. keepalived must also check the load balancer, or a failed one keeps the VIP.',
     lost: 'If a firewall or a network partition blocks VRRP between hosts, they hold the VIP at the same time.',
     sources: [sources.vrrp, sources.keepalived],
-    related: ['vip', 'switch'],
+    related: ['vip', 'arp', 'split-brain', 'switch'],
+  },
+  {
+    id: 'arp',
+    name: 'ARP',
+    question: 'What is ARP?',
+    what: 'The protocol with which hosts in one network find out who has an IPv4 address. A host that takes over a VIP announces that by ARP. IPv6 uses Neighbor Discovery instead.',
+    matters:
+      'ARP does not cross routers, so such a VIP moves only within one layer-2 network. Most public clouds ignore these announcements.',
+    sources: [sources.arp, sources.vrrp],
+    related: ['vip', 'vrrp', 'kube-vip'],
+  },
+  {
+    id: 'split-brain',
+    name: 'Split brain',
+    question: 'What is a split brain?',
+    what: 'Two hosts hold the same VIP, because neither receives the VRRP messages of the other. The usual causes are a firewall and a network partition.',
+    matters:
+      'Clients may then reach the wrong host, or lose their connections. etcd has no split brain, because at most one side has the quorum.',
+    sources: [sources.vrrp, sources.etcdFaq],
+    related: ['vrrp', 'vip', 'quorum'],
   },
   {
     id: 'kube-vip',

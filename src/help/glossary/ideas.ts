@@ -12,7 +12,18 @@ export const ideaTerms: readonly WrittenTerm[] = [
       'It determines how many members may fail. Failed members still count, because the quorum does not shrink automatically.',
     lost: 'etcd accepts no writes, and the API is unavailable. Running pods keep running, but nothing can be changed or rescheduled until enough members are back.',
     sources: [sources.etcdFaq],
-    related: ['etcd', 'learner', 'tolerance'],
+    related: ['etcd', 'voter', 'learner', 'tolerance'],
+  },
+  {
+    id: 'voter',
+    name: 'Voter',
+    question: 'What is a voter?',
+    what: 'An etcd member that votes for the leader and confirms writes. Every member is a voter, unless it is a learner.',
+    matters:
+      'Only voters count towards the quorum. Three voters tolerate one failure, and five tolerate two. A fourth or sixth voter adds no tolerance.',
+    lost: 'etcd keeps working while more than half of all voters are up and reach each other.',
+    sources: [sources.etcdFaq],
+    related: ['quorum', 'learner', 'witness'],
   },
   {
     id: 'learner',
@@ -24,6 +35,17 @@ export const ideaTerms: readonly WrittenTerm[] = [
     lost: 'Nothing breaks, because it does not count towards the quorum.',
     sources: [sources.etcdLearner],
     related: ['quorum', 'etcd'],
+  },
+  {
+    id: 'witness',
+    name: 'Witness',
+    question: 'What is a witness?',
+    what: 'An etcd voter in a third zone that has no master. It is an ordinary member: it stores all data, and needs a fast disk.',
+    matters:
+      'With only two zones, one zone has at least half of the voters, so its loss ends the quorum. A witness gives either zone a majority without the other.',
+    lost: 'The API stays up while both other zones work and reach each other.',
+    sources: [sources.etcdFaq],
+    related: ['voter', 'quorum', 'zone'],
   },
   {
     id: 'tolerance',

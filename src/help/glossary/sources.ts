@@ -34,6 +34,10 @@ export const sources = {
     title: 'RFC 9568: Virtual Router Redundancy Protocol',
     address: 'https://www.rfc-editor.org/rfc/rfc9568.html',
   },
+  arp: {
+    title: 'RFC 826: Address Resolution Protocol',
+    address: 'https://www.rfc-editor.org/rfc/rfc826.html',
+  },
   kubeVip: { title: 'kube-vip: Documentation', address: 'https://kube-vip.io/docs/' },
   kubespray: {
     title: 'Kubespray: HA endpoints for K8s',
