@@ -6,6 +6,7 @@ import {
   roleNameIfNonLatin,
 } from '../../format/slug.ts';
 import { nodeAddress, type TopologyIndex } from '../graph/topology-index.ts';
+import { freeName } from '../model/ids.ts';
 import { canonicalIp, ipFamily, type IpFamily } from '../model/network/ip.ts';
 import { memoizeWeak } from '../model/utils/memoize.ts';
 import type { Component, EtcdCluster, EtcdMember } from '../model/topology.ts';
@@ -59,12 +60,23 @@ function rolePrefixOf({ componentsOnHost }: TopologyIndex, host: string): string
   return kind === undefined ? 'host' : componentPrefixes[kind];
 }
 
+/** A name of which no letter or digit would remain, such as `主节点一`, becomes `master-1`. */
+function latinHostNames(index: TopologyIndex): string[] {
+  const hosts = [...index.hosts.values()];
+  const used = new Set(hosts.map(({ name }) => name.toLowerCase()));
+  return hosts.map(({ id, name }) => {
+    const role = rolePrefixOf(index, id);
+    if (!/\p{L}/u.test(name) || hostnameSlug(name, '') !== '')
+      return roleNameIfNonLatin(name, role);
+    const free = freeName(role, used);
+    used.add(free);
+    return free;
+  });
+}
+
 export const buildSite = memoizeWeak((index: TopologyIndex): Site => {
   const drawn = [...index.hosts.values()];
-  const names = uniqueNames(
-    drawn.map(({ id, name }) => roleNameIfNonLatin(name, rolePrefixOf(index, id))),
-    safeHostName,
-  );
+  const names = uniqueNames(latinHostNames(index), safeHostName);
   const access = sshAccessOf(index.topology.cluster);
   const hasKubeVip = index.topology.endpoints.some(({ kind }) => kind === 'kube-vip');
   const hosts = drawn.map((host, at): SiteHost => {

@@ -17,7 +17,7 @@ it('names the hosts that go with a zone, and says nothing of undo or of another 
   store.getState().undo();
   store.getState().dispatch({ type: 'remove', ids: ['zone-a'], contents: true });
   store.getState().open('b', topology().build());
-  expect(said).toEqual(['Deleted hosts master-1 and master-3.']);
+  expect(said).toEqual(['Deleted zone-a and hosts master-1 and master-3.']);
 });
 
 it('names many hosts as a range, and the masters that the same edit adds', () => {

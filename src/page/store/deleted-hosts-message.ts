@@ -3,12 +3,15 @@ import { devicesIn } from '../../design/model/load-balancing/devices.ts';
 import { hasNoRealAddress } from '../../design/model/provenance/example-values.ts';
 import { joinWithAnd } from '../../design/model/wording/join-list.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
 import { abbreviateNamesByStem } from '../../picture/drawn/names.ts';
 import type { DocumentState } from './document-store.ts';
 
 const texts = localizedTexts({
   named: 'Deleted {count|host|hosts} {names}.',
   many: 'Deleted {count} hosts ({names}).',
+  namedWith: 'Deleted {locations} and {count|host|hosts} {names}.',
+  manyWith: 'Deleted {locations} and {count} hosts ({names}).',
   addresses: 'Quorate stores no address for an appliance. Removed: {lost}.',
   notes: '{deleted} Also deleted {count} {count|note|notes}.',
   added: '{deleted} Added {count} {count|master|masters} on {names}.',
@@ -19,8 +22,8 @@ const mostNamed = 4;
 type State = Pick<DocumentState, 'topology' | 'history'>;
 
 /**
- * A message that names the hosts that an edit deleted, and any masters that it added. Deleting a
- * zone or moving etcd can delete hosts as a side effect. Undefined if none were deleted, after an
+ * A message that names the hosts that an edit deleted, with their deleted locations and any masters
+ * that it added. Deleting a zone or moving etcd can delete hosts as a side effect. Undefined if none were deleted, after an
  * undo, or for another design.
  */
 export function deletedHostsMessage(was: State, now: State): Message | undefined {
@@ -41,10 +44,13 @@ export function deletedHostsMessage(was: State, now: State): Message | undefined
     );
     return lost[0] === undefined ? undefined : message(texts.addresses, { lost });
   }
+  const locations = deletedLocationNames(was.topology, now.topology);
+  const [few, many] =
+    locations.length === 0 ? [texts.named, texts.many] : [texts.namedWith, texts.manyWith];
   const ofHosts =
     count > mostNamed
-      ? message(texts.many, countAndNames(names))
-      : message(texts.named, { count, names: joinWithAnd(names) });
+      ? message(many, { locations, ...countAndNames(names) })
+      : message(few, { locations, count, names: joinWithAnd(names) });
   const notes = (was.topology.notes?.length ?? 0) - (now.topology.notes?.length ?? 0);
   const deleted = notes > 0 ? message(texts.notes, { deleted: ofHosts, count: notes }) : ofHosts;
   const { hosts } = indexTopology(now.topology);
@@ -53,6 +59,15 @@ export function deletedHostsMessage(was: State, now: State): Message | undefined
     kind === 'control-plane' && !before.has(id) ? (hosts.get(host)?.name ?? []) : [],
   );
   return added.length === 0 ? deleted : message(texts.added, { deleted, ...countAndNames(added) });
+}
+
+/** The outermost locations that `after` lacks. */
+function deletedLocationNames(before: Topology, after: Topology): string[] {
+  const { domains } = indexTopology(after);
+  const names = before.failureDomains.flatMap(({ id, name, parent }) =>
+    !domains.has(id) && (parent === undefined || domains.has(parent)) ? name : [],
+  );
+  return names.length > mostNamed ? [...abbreviateNamesByStem(names, ', ')] : names;
 }
 
 function countAndNames(names: readonly string[]): { count: number; names: string } {

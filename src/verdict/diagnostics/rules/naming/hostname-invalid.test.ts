@@ -27,6 +27,13 @@ ruleTester(rule, {
       }),
     ),
     {
+      name: 'a name without a Latin letter or digit',
+      topology: withHostName('主节点一'),
+      diagnostics: [{ messageId: 'invalid' }],
+      fix: 'safe',
+      fixed: (design) => expect(design.hosts[0]?.name).toBe('master-1'),
+    },
+    {
       name: 'no name',
       topology: withHostName(' '),
       diagnostics: [{ messageId: 'empty' }],
