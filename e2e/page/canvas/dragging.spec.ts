@@ -148,3 +148,15 @@ test('several shapes go into another zone together', async ({ unopened: designer
   await page.keyboard.up('Alt');
   await expect(canvas.shapes('host')).toHaveCount(hosts.length + 2);
 });
+
+test('a host that is dropped on the palette stays where it was', async ({ unopened: designer }) => {
+  const { page, canvas } = designer;
+  await designer.startFrom('stacked-3-zones');
+  const before = await designer.topology();
+  await canvas.shape('host', 'worker-1').hover();
+  await page.mouse.down();
+  const { x, y, width, height } = (await page.locator('[data-palette]').boundingBox())!;
+  await page.mouse.move(x + width - 8, y + height / 2, { steps: 8 });
+  await page.mouse.up();
+  expect(await designer.topology()).toEqual(before);
+});

@@ -136,7 +136,7 @@ function regionLabels(index: TopologyIndex, layout: Layout): Unplaced[] {
   const region = onlyRegion(index);
   const rect = region && layout.shapes.get(region.id)?.rect;
   if (region === undefined || rect === undefined) return [];
-  const middle = rect.y + labelHeight / 2;
+  const middle = rect.y + rect.height;
   const { id } = region;
   return [
     { key: 'region', name: pictureName(region), needs: '', element: id, members: [id], middle },

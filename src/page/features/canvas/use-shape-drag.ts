@@ -47,8 +47,8 @@ export interface ShapeDrag {
 }
 
 /**
- * Handles dragging of shapes. In their row, the others make room. Escape cancels. Alt leaves the
- * originals and drops copies.
+ * Handles dragging of shapes. In their row, the others make room. Escape, or a release on the
+ * palette, cancels. Alt leaves the originals and drops copies.
  */
 export function useShapeDrag(
   scene: Scene,
@@ -72,6 +72,7 @@ export function useShapeDrag(
     latest.current = scene;
   });
   const lifted = useRef<Lifted | undefined>(undefined);
+  const palette = useRef<DOMRect | undefined>(undefined);
 
   /** Shows the dragged shapes at their new positions. */
   const show = useCallback(
@@ -110,6 +111,7 @@ export function useShapeDrag(
   const onDragStart = useCallback<OnNodeDrag<CanvasNode>>(() => {
     const given = new AbortController();
     escape.current = given;
+    palette.current = document.querySelector('[data-palette]')?.getBoundingClientRect();
     const cancel = (): void => {
       given.abort();
       putDown();
@@ -146,7 +148,9 @@ export function useShapeDrag(
         { x: parentOrigin(each).x + each.position.x, y: parentOrigin(each).y + each.position.y },
       ]);
       const { isOnGrip } = ui.getState();
-      moved.current = movedShapes(index, layout, node.id, new Map(corners), at, isOnGrip);
+      moved.current = isInside(palette.current, pointer)
+        ? []
+        : movedShapes(index, layout, node.id, new Map(corners), at, isOnGrip);
       const change = event.altKey ? undefined : moveCommand(index, layout, moved.current);
       const now = JSON.stringify(change ?? null);
       if (now !== order.current) {
@@ -188,6 +192,10 @@ export function useShapeDrag(
   );
 
   return { dragged, parted, onDragStart, onDrag, onDrop };
+}
+
+function isInside(box: DOMRect | undefined, { x, y }: Position): boolean {
+  return box !== undefined && x >= box.left && x <= box.right && y >= box.top && y <= box.bottom;
 }
 
 function pointerPositionOf(event: unknown): {
