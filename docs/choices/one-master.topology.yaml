@@ -1,4 +1,4 @@
-apiVersion: quorate/v1
+apiVersion: quorate/v2
 kind: Topology
 metadata:
   name: one-master

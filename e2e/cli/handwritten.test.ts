@@ -27,10 +27,3 @@ it('keeps the file if an edit would lose a comment, but writes a copy as JSON', 
   expect(read('a.json')).not.toContain('"lb-2"');
   expect(read('a.yaml')).toBe(text);
 });
-
-it('sets imageRepository through the fields of kubeadm, and keeps all other lines', async () => {
-  const text = await handwritten('b.yaml');
-  const set = 'cluster.kubeadm={"ClusterConfiguration":{"imageRepository":"r.lan/k8s"}}';
-  expect(await quorate(['edit', 'b.yaml', '--set', set])).toMatchObject({ status: 0 });
-  expect(read('b.yaml').replace(/^ {2}kubeadm:\n.*\n.*r\.lan\/k8s\n/m, '')).toBe(text);
-});

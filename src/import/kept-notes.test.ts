@@ -3,7 +3,7 @@ import { limits, topologySchema } from '../design/model/topology.ts';
 import { withExtrasInDescription } from './kept-notes.ts';
 
 const topology = topologySchema.parse({
-  apiVersion: 'quorate/v1',
+  apiVersion: 'quorate/v2',
   kind: 'Topology',
   metadata: { name: 'kept' },
 });

@@ -38,12 +38,9 @@ it('lets only `shareLayer2` say whether sites share a layer-2 network', () => {
 
 it('lets only `isRunningCluster` say whether a cluster runs', () => {
   const ofChecks = new RegExp(
-    String.raw`checks\.(?:running|imported|runningVersion)\b|\b(?:running|imported|runningVersion)\b[^{}]*\} = [\w.]*checks\b`,
+    String.raw`checks\.(?:running|runningVersion)\b|\b(?:running|runningVersion)\b[^{}]*\} = [\w.]*checks\b`,
   );
-  expect(filesWith(ofChecks)).toEqual([
-    'drop-answered-facts.ts', // stores `running` in an older file
-    'running-cluster.ts',
-  ]);
+  expect(filesWith(ofChecks)).toEqual(['running-cluster.ts']);
   expect(filesWith(/\bisImportResult\(/)).toEqual(['running-cluster.ts']);
 });
 

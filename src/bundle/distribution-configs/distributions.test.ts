@@ -197,7 +197,11 @@ describe.each([
 
   it('is unknown in a running cluster', () => {
     const design = distributionDesign({ installer });
-    const checks = { ...design.checks, runningVersion: design.cluster.kubernetesVersion };
+    const checks = {
+      ...design.checks,
+      running: true,
+      runningVersion: design.cluster.kubernetesVersion,
+    };
     expect(connectionCsv(indexTopology({ ...design, checks }), 'en')).not.toContain('plugin');
   });
 });

@@ -32,7 +32,10 @@ it('moves the networks that Quorate chose away from the hosts', () =>
 it('keeps a network that the user chose, and that of a running cluster', () => {
   const blank = blankTopology();
   const chosen = { ...blank, cluster: { ...blank.cluster, serviceSubnets: ['10.96.0.0/20'] } };
-  const running = { ...blank, checks: { ...blank.checks, runningVersion: '1.35.1' } };
+  const running = {
+    ...blank,
+    checks: { ...blank.checks, running: true, runningVersion: '1.35.1' },
+  };
   for (const design of [chosen, running])
     expect(putMaster(design, '10.96.0.5').cluster).toEqual(design.cluster);
 });

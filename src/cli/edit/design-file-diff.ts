@@ -1,7 +1,7 @@
 import { publishableDesign } from '../../design/model/secrets/publishable-design.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { rewriteDesignFile } from '../../design/persistence/rewrite-document.ts';
-import { writeDocument } from '../../design/persistence/write-document.ts';
+import { designJsonText } from '../../design/persistence/design-file-data.ts';
 import { unifiedDiff } from '../check/unified-diff.ts';
 
 interface DesignFile {
@@ -19,7 +19,7 @@ export function designFileDiff(
     const shown = publishableDesign(topology);
     if (shown === topology) return text;
     const rewritten = rewriteDesignFile(file, text, topology, shown);
-    return typeof rewritten === 'string' ? rewritten : writeDocument(shown);
+    return typeof rewritten === 'string' ? rewritten : designJsonText(shown);
   };
   return unifiedDiff(file, before ? masked(before) : '', masked(after));
 }

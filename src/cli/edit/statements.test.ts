@@ -65,7 +65,11 @@ describe('an import of configs', () => {
 
   it('does not differ from an older import, which lacks `checks.running`', async () => {
     const { file, checks, ...design } = await designAfter(k0s());
-    const old = { ...design, checks: { ...checks, running: undefined, imported: true } };
+    const old = {
+      ...design,
+      apiVersion: 'quorate/v1',
+      checks: { ...checks, running: undefined, imported: true },
+    };
     writeFileSync('old.topology.json', JSON.stringify(old));
     expect((await runCli(`diff old.topology.json ${file}`)).status).toBe(0);
   });

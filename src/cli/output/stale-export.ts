@@ -6,6 +6,7 @@ import { withDefaultVersions } from '../../design/model/provenance/default-versi
 import type { Topology } from '../../design/model/topology.ts';
 import { toolVersion } from '../../design/model/version.ts';
 import {
+  reprintedJson,
   shortHashOfDesignText,
   shortTopologyHash,
 } from '../../design/persistence/topology-hash.ts';
@@ -35,13 +36,15 @@ export function staleExportNote(source: string, output: string): Message {
  * somebody has edited that file since, so that it can equal the design while the configs do not.
  */
 export function isWrittenForItsDesign(
-  { header = '', checksums, designText, design: exported }: ExistingExport,
+  { header = '', checksums, designText }: ExistingExport,
   design: Topology,
 ): boolean {
   const listed = checksums.get('topology.json');
   // Prefers the list, because the hash leaves out notes. A formatter may have rewritten the file.
   if (listed !== undefined)
-    return [designText, writeDocument(exported ?? design)].map(checksumOfText).includes(listed);
+    return [designText, reprintedJson(designText) ?? writeDocument(design)]
+      .map(checksumOfText)
+      .includes(listed);
   const hashes = [
     shortHashOfDesignText(designText),
     shortTopologyHash(withDefaultVersions(design)),

@@ -1,3 +1,4 @@
+import { Lexer } from 'yaml';
 import { columnAt, type Entry, type Range } from './yaml-entries.ts';
 
 /** Replaces a range of the source by a text. */
@@ -57,7 +58,10 @@ export function arrangeOnLines(
   lines: readonly Range[],
   old: readonly Entry[],
   entries: readonly Arranged[],
-  isInBrackets: boolean,
+  {
+    isInBrackets,
+    keepsAllComments,
+  }: Readonly<Record<'isInBrackets' | 'keepsAllComments', boolean>>,
 ): Splice {
   const [from, to] = [lines[0]?.from ?? 0, lines.at(-1)?.to ?? 0];
   const column = columnAt(text, old[0]?.start ?? 0);
@@ -75,8 +79,14 @@ export function arrangeOnLines(
     const copied = withSplices(text, lines[each.at]!, [...each.edits, ...fix]);
     return each.at === 0 && followsDash ? `${margin}${copied}` : copied;
   });
-  const gaps = lines.map((own, at) => text.slice(lines[at - 1]?.to ?? own.from, own.from));
   const order = entries.map(({ at }) => at);
+  const gaps = lines.map((own, at) => {
+    const gap = text.slice(lines[at - 1]?.to ?? own.from, own.from);
+    if (!keepsAllComments || order.includes(at)) return gap;
+    const tokens = [...new Lexer().lex(text.slice(own.from, own.to))];
+    const comments = tokens.filter((token) => token.startsWith('#'));
+    return gap + comments.map((comment) => `${margin}${comment}\n`).join('');
+  });
   const whole = withGaps(gaps, order, texts);
   return [from, to, followsDash ? whole.replace(/^ */, '') || '\n' : whole];
 }

@@ -4,7 +4,7 @@ import type { Topology } from '../model/topology.ts';
 import { readDocument } from './read-document.ts';
 import { rewriteDesignFile } from './rewrite-document.ts';
 
-const head = 'apiVersion: quorate/v1\nkind: Topology\nmetadata: {name: shop}\n';
+const head = 'apiVersion: quorate/v2\nkind: Topology\nmetadata: {name: shop}\n';
 
 /** The lines after `head` after an edit, or the message of its refusal. */
 function edited(lines: string, edit: (design: Topology) => unknown): string {
@@ -98,14 +98,6 @@ describe('values that the file omits', () => {
       delete checks.unknown;
     });
     expect(text).toBe(`${source}  kubernetesVersion: ${version}\n`);
-  });
-
-  it('get only the registry when it leaves the fields of kubeadm', () => {
-    const kubeadm = '  kubeadm: {ClusterConfiguration: {imageRepository: r.lan/k8s}}\n';
-    const source = `cluster:\n  endpoint: a.lan # ours\n${kubeadm}`;
-    expect(edited(source, ({ cluster }) => (cluster.endpoint = 'b.lan'))).toBe(
-      'cluster:\n  endpoint: b.lan # ours\n  imageRegistry: r.lan/k8s\n',
-    );
   });
 });
 

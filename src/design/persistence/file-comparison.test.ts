@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { emptyTopology } from '../model/topology.ts';
+import { designJsonText } from './design-file-data.ts';
 import { compareFileToDesign, type FileComparison } from './file-comparison.ts';
-import { writeDocument } from './write-document.ts';
 
-const documentNamed = (name: string): string => writeDocument(emptyTopology(name));
+const documentNamed = (name: string): string => designJsonText(emptyTopology(name));
 const compareWithMine = (text: string, known: readonly string[]): FileComparison =>
   compareFileToDesign({ name: 'a.topology.json', text, known, topology: emptyTopology('mine') });
 

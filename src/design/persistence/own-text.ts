@@ -1,6 +1,6 @@
 import { parseTopology } from '../model/parsing/parse-topology.ts';
 import type { Topology } from '../model/topology.ts';
-import { migrate } from './migrations/registry.ts';
+import { migrateDocument } from './migrations/from-v1.ts';
 
 /**
  * Returns a design as text for the browser's storage. It is written after every edit, so it must be
@@ -16,7 +16,7 @@ export function serialiseForStorage(topology: Topology): string {
  */
 export function parseStoredDesign(text: string): Topology | undefined {
   try {
-    const result = parseTopology(migrate(JSON.parse(text) as Record<string, unknown>));
+    const result = parseTopology(migrateDocument<unknown>(JSON.parse(text)));
     return result.ok ? result.topology : undefined;
   } catch {
     return undefined;

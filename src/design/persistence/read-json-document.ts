@@ -1,13 +1,12 @@
 import { parseTopology } from '../model/parsing/parse-topology.ts';
 import type { Topology } from '../model/topology.ts';
-import { isRecord } from '../model/utils/is-record.ts';
-import { migrate } from './migrations/registry.ts';
+import { migrateDocument } from './migrations/from-v1.ts';
 import { normalisePlainValue } from './plain-value.ts';
 import { readText } from './read-text.ts';
 
 /** Reads a decoded document of this or an older version. */
 export const migrateAndParse = (value: unknown): ReturnType<typeof parseTopology> =>
-  parseTopology(isRecord(value) ? migrate(value) : value);
+  parseTopology(migrateDocument(value));
 
 /**
  * The largest file for the fast path, in bytes. Larger ones are left to `readDocument`, which

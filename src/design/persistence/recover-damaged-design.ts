@@ -1,7 +1,7 @@
 import { parseTopology } from '../model/parsing/parse-topology.ts';
 import type { Topology } from '../model/topology.ts';
 import { isRecord } from '../model/utils/is-record.ts';
-import { migrate } from './migrations/registry.ts';
+import { migrateDocument } from './migrations/from-v1.ts';
 
 /** The readable part of a damaged design. */
 export interface Rescued {
@@ -28,7 +28,7 @@ const mostRounds = 20;
 export function recoverDamagedDesign(text: string): Rescued | undefined {
   const value = parseJson(text) ?? parseJson(closeTruncatedJson(text));
   if (!isRecord(value)) return undefined;
-  const document = migrate(value);
+  const document = migrateDocument(value);
   let leftOut = parseJson(text) === undefined ? 1 : 0;
   for (let round = 0; round < mostRounds; round += 1) {
     const result = parseTopology(document);

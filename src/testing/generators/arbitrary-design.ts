@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import {
+  apiVersion,
   topologySchema,
   type Topology,
   type TopologyInput,
@@ -129,7 +130,7 @@ export const arbitraryDesign: fc.Arbitrary<Topology> = fc
       addEtcdLink(masters[master], `e${member}`);
     }
     return topologySchema.parse({
-      apiVersion: 'quorate/v1',
+      apiVersion,
       kind: 'Topology',
       metadata: { name: 'arbitrary' },
       failureDomains: shape.domains.map(({ kind, parent }, i) => ({

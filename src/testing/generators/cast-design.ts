@@ -1,5 +1,10 @@
 import fc from 'fast-check';
-import { topologySchema, type Topology, type TopologyInput } from '../../design/model/topology.ts';
+import {
+  apiVersion,
+  topologySchema,
+  type Topology,
+  type TopologyInput,
+} from '../../design/model/topology.ts';
 
 /** The role of a host in `designFromRoles`. A “balancing” host also runs a load balancer. */
 export type CastRole =
@@ -32,7 +37,7 @@ export function designFromRoles(roles: readonly (CastRole | undefined)[], port =
       mode: 'active',
     }));
   return topologySchema.parse({
-    apiVersion: 'quorate/v1',
+    apiVersion,
     kind: 'Topology',
     metadata: { name: 'cast' },
     cluster: { endpoint: 'api.example' },

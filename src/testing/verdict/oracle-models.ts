@@ -1,5 +1,5 @@
 /// <reference types="vite/client" />
-import { topologySchema, type Topology } from '../../design/model/topology.ts';
+import { apiVersion, topologySchema, type Topology } from '../../design/model/topology.ts';
 
 /**
  * Models with results from an independent fault tree analyser: SCRAM 0.16.2, exact with decision
@@ -55,7 +55,7 @@ export function oracleTopology(name: string): Topology {
     comps.filter((component) => component.role === role).map(({ id }) => id);
   const placement = variant === 'stk' ? 'stacked' : 'external';
   return topologySchema.parse({
-    apiVersion: 'quorate/v1',
+    apiVersion,
     kind: 'Topology',
     metadata: { name },
     failureDomains: nodes

@@ -95,7 +95,10 @@ const anyDesign = withImportedVariants(fc.oneof(arbitraryDesign, arbitrarySoundD
   (design): Topology => {
     // Marks half of the designs for RKE2 as imported, because `lb/kube-vip-stays` stops only those.
     const isImported = design.cluster.installer === 'rke2' && design.hosts.length % 2 === 1;
-    const running = isImported && { runningVersion: design.cluster.kubernetesVersion };
+    const running = isImported && {
+      running: true,
+      runningVersion: design.cluster.kubernetesVersion,
+    };
     return { ...design, checks: { ...design.checks, ...running, waivers } };
   },
 );

@@ -23,6 +23,7 @@ const accepting =
   };
 const tooSmall = ({ hosts }: Topology): void => void (hosts[0]!.cpus = 1);
 const running = ({ checks, cluster }: Topology): void => {
+  checks.running = true;
   checks.runningVersion = cluster.kubernetesVersion;
 };
 const overlap = { serviceSubnets: ['10.244.0.0/20'] };

@@ -38,6 +38,7 @@ it('keeps timers and an older version that somebody chose', () => {
 
 it('hides no problem of an imported cluster', () => {
   const design = customPortDesign();
+  design.checks.running = true;
   design.checks.runningVersion = design.cluster.kubernetesVersion;
   expect(chooseInstaller('rke2', design)).toMatchObject(design);
 });

@@ -4,7 +4,6 @@
  * like the others there.
  */
 
-import { limits } from '../schema/primitives.ts';
 import { isRecord } from '../utils/is-record.ts';
 
 export type FieldTree = Readonly<Record<string, unknown>>;
@@ -116,30 +115,6 @@ export function customImageRegistry(text: string | undefined): string | undefine
   const registry = text?.trim() ?? '';
   if (registry === '' || usualRegistries.includes(registry)) return undefined;
   return /^(?:[^/]*[.:]|localhost(?:\/|$))/.test(registry) ? registry : `docker.io/${registry}`;
-}
-
-/**
- * Migrates `imageRepository` from the preserved kubeadm fields, where older designs and bundles
- * have it, to `imageRegistry`.
- */
-export function migrateImageRepository<
-  T extends {
-    readonly kubeadm?: KubeadmFields | undefined;
-    readonly imageRegistry?: string | undefined;
-  },
->(cluster: T): T {
-  const path = ['ClusterConfiguration', 'imageRepository'] as const;
-  const value = cluster.kubeadm?.[path[0]]?.[path[1]];
-  if (cluster.kubeadm === undefined || typeof value !== 'string' || value.length > limits.name)
-    return cluster;
-  const { kubeadm, ...others } = cluster;
-  const left = withoutKubeadmField(kubeadm, path);
-  const registry = customImageRegistry(value);
-  return {
-    ...(registry === undefined ? {} : { imageRegistry: registry }),
-    ...others,
-    ...(left === undefined ? {} : { kubeadm: left }),
-  } as unknown as T;
 }
 
 /** Returns the fields to keep of a document: those that the export would not write anyway. */

@@ -4,7 +4,7 @@ import { renderMessage } from '../message.ts';
 import { parseTopology, pathText } from './parse-topology.ts';
 import { emptyTopology } from '../topology.ts';
 
-const minimal = { apiVersion: 'quorate/v1', kind: 'Topology', metadata: { name: 'd' } };
+const minimal = { apiVersion: 'quorate/v2', kind: 'Topology', metadata: { name: 'd' } };
 
 function firstIssue(value: unknown): string {
   const result = parseTopology(value);
@@ -51,10 +51,10 @@ describe('parseTopology', () => {
       'kind: This is not a Quorate topology: kind must be Topology, but it is "Pod"',
     ],
     [
-      { ...minimal, apiVersion: 'quorate/v2' },
-      'apiVersion: This file was written for "quorate/v2"',
+      { ...minimal, apiVersion: 'quorate/v3' },
+      'apiVersion: This file was written for "quorate/v3"',
     ],
-    [{ ...minimal, apiVersion: 'v1' }, 'apiVersion: Must be one of: quorate/v1.'],
+    [{ ...minimal, apiVersion: 'v1' }, 'apiVersion: Must be one of: quorate/v2.'],
     [{ ...minimal, metadata: {} }, 'metadata.name: Missing. It must be string.'],
     [
       { ...minimal, hosts: [{ id: 'h', name: 5 }] },

@@ -1,20 +1,9 @@
 import type { Topology } from '../topology.ts';
 import { isUnknown } from './unknown-facts.ts';
 
-/**
- * Whether somebody has set the cluster up. An import of configs stores `checks.running`, and only the
- * user changes it. Files of 0.10.0 and earlier lack that field, and count by the traces of an import.
- */
-export function isRunningCluster(topology: Topology): boolean {
-  const { running, runningVersion, imported } = topology.checks;
-  if (running !== undefined) return running;
-  return (
-    runningVersion !== undefined ||
-    isUnknown(topology, 'etcd-quota') ||
-    isUnknown(topology, 'other-files') ||
-    // 0.9.0 also set `imported` in a list of hosts, once its questions were answered.
-    (imported === true && isUnknown(topology, 'kubernetes-version'))
-  );
+/** Whether somebody has set the cluster up. An import of configs says so, and only the user changes it. */
+export function isRunningCluster({ checks }: Topology): boolean {
+  return checks.running === true;
 }
 
 /** Whether the cluster already runs the Kubernetes version of the design. */

@@ -1,5 +1,5 @@
 import type { Topology } from '../../../design/model/topology.ts';
-import { writeDocument } from '../../../design/persistence/write-document.ts';
+import { designJsonText } from '../../../design/persistence/design-file-data.ts';
 import type { SessionStore } from '../../store/session-store.ts';
 import { downloadName } from './download-name.ts';
 import { saveFile } from '../browser/files.ts';
@@ -8,6 +8,6 @@ import { saveFile } from '../browser/files.ts';
 export async function downloadDesignFile(topology: Topology, session: SessionStore): Promise<void> {
   const { language, set } = session.getState();
   const name = await downloadName(topology, language);
-  saveFile(`${name}.topology.json`, writeDocument(topology), 'application/json');
+  saveFile(`${name}.topology.json`, designJsonText(topology), 'application/json');
   set({ inFile: topology });
 }

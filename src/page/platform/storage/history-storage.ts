@@ -1,7 +1,7 @@
 import type { DBSchema } from 'idb';
-import { historyLimit, type History } from '../../../design/commands/history.ts';
+import { historyLimit, type History, type HistoryEntry } from '../../../design/commands/history.ts';
 import { message } from '../../../design/model/message.ts';
-import type { Topology } from '../../../design/model/topology.ts';
+import { apiVersion, type Topology } from '../../../design/model/topology.ts';
 import { holdSameDesign } from '../../../design/persistence/canonical-text.ts';
 import { parseStoredDesign, serialiseForStorage } from '../../../design/persistence/own-text.ts';
 import { lazyDatabase } from './database.ts';
@@ -64,29 +64,29 @@ const latest = message({ en: 'Latest edits' });
 
 /**
  * Returns undo steps that end at the saved design `text`. Edits made after the steps were stored
- * become one step, “Latest edits”. Undefined if the steps have an outdated format.
+ * become one step, “Latest edits”. Undefined if a step cannot be read.
  */
 export function undoStepsEndingAt(
   text: string,
   { topology, past, future }: UndoSteps & Pick<Row, 'topology'>,
 ): UndoSteps | undefined {
-  const isWhole = serialiseForStorage(topology) === text;
-  const steps = isWhole
-    ? { past, future }
-    : { past: [...past, { topology, label: latest }], future: [] };
-  const states = [steps.past[0], steps.past.at(-1), steps.future[0]];
-  return states.every((step) => step === undefined || hasCurrentFormat(step.topology))
-    ? steps
-    : undefined;
+  const isWhole = holdSameDesign(serialiseForStorage(topology), text);
+  const [undone, redone] = (
+    isWhole ? [past, future] : [[...past, { topology, label: latest }], []]
+  ).map(readSteps);
+  return undone && redone && { past: undone, future: redone };
+}
+
+/** Migrates the steps of another format. The others stay as they are, so that they share their parts. */
+function readSteps(steps: readonly HistoryEntry[]): HistoryEntry[] | undefined {
+  const read = steps.flatMap((step) => {
+    if (step.topology.apiVersion === apiVersion) return step;
+    const topology = parseStoredDesign(serialiseForStorage(step.topology));
+    return topology === undefined ? [] : { ...step, topology };
+  });
+  return read.length === steps.length ? read : undefined;
 }
 
 export async function deleteUndoSteps(designId: string): Promise<void> {
   await (await database()).delete('steps', designId);
-}
-
-/** Whether a design has all properties that this version expects, so that it can be shown as is. */
-function hasCurrentFormat(topology: Topology): boolean {
-  const text = serialiseForStorage(topology);
-  const read = parseStoredDesign(text);
-  return read !== undefined && holdSameDesign(text, serialiseForStorage(read));
 }

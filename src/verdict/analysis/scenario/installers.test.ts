@@ -28,6 +28,7 @@ it('loses the VIP of kube-vip with a stopped server of an imported RKE2, but not
   const design = designFor('rke2')
     .kubeVip('10.0.0.100')
     .with(({ checks, cluster }) => {
+      checks.running = true;
       checks.runningVersion = cluster.kubernetesVersion;
     });
   for (const stopped of ['m1', 'm1:kube-apiserver']) {
@@ -76,6 +77,7 @@ it('counts the proxy that the files give k0s, unless the cluster already runs', 
   const design = () => designFor('k0s').loadBalancers(1, { healthCheck: 'tcp', port: 443 });
   expect(scenarioJson(design(), 'host-lb1')).toContain('The nodes keep working');
   const running = design().with(({ checks, cluster }) => {
+    checks.running = true;
     checks.runningVersion = cluster.kubernetesVersion;
   });
   expect(scenarioJson(running, 'host-lb1')).toContain('NotReady');

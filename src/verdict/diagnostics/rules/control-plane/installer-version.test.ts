@@ -14,6 +14,7 @@ ruleTester(rule, {
     {
       name: 'the version that the cluster already runs',
       topology: installing('kubespray', '1.33.1').with(({ checks }) => {
+        checks.running = true;
         checks.runningVersion = '1.33.1';
       }),
     },

@@ -35,6 +35,7 @@ ruleTester(rule, {
     {
       name: 'a running cluster with a very old version',
       topology: withVersion('1.23.0').with(({ checks }) => {
+        checks.running = true;
         checks.runningVersion = '1.23.0';
       }),
       diagnostics: [{ messageId: 'longAgo', data: { version: '1.23.0' } }],

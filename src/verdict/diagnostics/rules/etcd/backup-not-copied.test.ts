@@ -14,6 +14,7 @@ ruleTester(rule, {
     {
       name: 'an imported cluster',
       topology: withBackupTarget('s3://backup').with(({ checks, cluster }) => {
+        checks.running = true;
         checks.runningVersion = cluster.kubernetesVersion;
       }),
     },

@@ -34,6 +34,7 @@ ruleTester(rule, {
     {
       name: 'a cloud load balancer that already runs',
       topology: withCloudBalancer('aws').with(({ checks, cluster }) => {
+        checks.running = true;
         checks.runningVersion = cluster.kubernetesVersion;
       }),
       diagnostics: [{ messageId: 'outside' }],

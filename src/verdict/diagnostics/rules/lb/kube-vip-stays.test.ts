@@ -8,6 +8,7 @@ const withKubeVip = (installer: InstallerId) =>
 
 const importedDesign = (installer: InstallerId) =>
   withKubeVip(installer).with(({ checks, cluster }) => {
+    checks.running = true;
     checks.runningVersion = cluster.kubernetesVersion;
   });
 

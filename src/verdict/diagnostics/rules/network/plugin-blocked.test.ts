@@ -14,6 +14,7 @@ const withFirewall = (allow: string[] = [], zones = ['zone-a', 'zone-b', 'zone-c
     );
 const importedDesign = () =>
   withFirewall().with(({ checks, cluster }) => {
+    checks.running = true;
     checks.runningVersion = cluster.kubernetesVersion;
   });
 
