@@ -123,6 +123,18 @@ export function kubeadmFieldsToKeep(kind: KubeadmKind, document: FieldTree): Fie
   return nonDefaultFields(document, own, usualFields[kind], '');
 }
 
+/** The paths of the fields that no export writes, because the design has its own property for them. */
+export function overruledKubeadmFields(cluster: {
+  readonly kubeadm?: KubeadmFields | undefined;
+}): string[] {
+  const paths = ownFields.ClusterConfiguration.map(
+    (path) => `cluster.kubeadm.ClusterConfiguration.${path}`,
+  );
+  const valueAt = (path: string): unknown =>
+    path.split('.').reduce<unknown>((at, key) => (isRecord(at) ? at[key] : undefined), { cluster });
+  return paths.filter((path) => valueAt(path) !== undefined);
+}
+
 function nonDefaultFields(
   tree: FieldTree,
   own: ReadonlySet<string>,

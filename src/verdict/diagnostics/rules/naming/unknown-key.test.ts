@@ -28,6 +28,14 @@ ruleTester(rule, {
       fix: 'none',
     },
     {
+      name: 'a field of kubeadm that is a setting of the design',
+      topology: topology()
+        .stacked(3)
+        .cluster({ kubeadm: { ClusterConfiguration: { imageRepository: 'r.lan/k8s' } } }),
+      diagnostics: [{ messageId: 'unknown', data: { count: 1 } }],
+      fix: 'none',
+    },
+    {
       name: 'a misspelt timer of etcd',
       topology: withKey('heartBeatInterval', 'etcdClusters'),
       diagnostics: [{ messageId: 'unknown' }],
