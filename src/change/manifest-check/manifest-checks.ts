@@ -54,8 +54,8 @@ const hasOldKubeadm = ({ now }: PlanDraft): boolean =>
 interface DryRun {
   /** `cluster` for the ConfigMap, `running` for the running design, or the folder of an upload. */
   readonly config: string;
-  /** The index of the step that runs it. */
-  readonly step: number;
+  /** The index of the step that begins with it. If absent, it runs before the plan changes anything. */
+  readonly laterStep?: number | undefined;
   /** The new master whose patches count. Otherwise each master uses its own. */
   readonly joining?: SiteHost | undefined;
   readonly options: readonly string[];
@@ -78,19 +78,11 @@ export function planManifestChecks(
   const masters = livingMasters(start);
   const runs = dryRunsOf(draft, start, dropsOwnAddresses ? [spareOwn] : []);
   if (masters[0] === undefined || runs.length === 0) return undefined;
-  for (const [at, own] of groupBy(runs, ({ step }) => step)) {
-    const step = draft.steps[at];
-    if (step === undefined) continue;
-    const here = at === 0 ? masters : draft.siteOf(step.topology).controlPlanes;
-    const advice = adviceItems(own, here, hasOldKubeadm(start));
-    const commands = dryRunCommands(own, here);
-    // The dry runs end step 1, so `--from 2` skips nothing else. Only PLAN.md has `giveUp`:
-    // change.sh sees the list, and prints the half that applies.
-    draft.steps[at] =
-      at === 0
-        ? { ...step, check: [...step.check, ...advice, stepText(texts.giveUp), commands] }
-        : { ...step, run: [...advice, commands, ...step.run] };
-  }
+  const isOld = hasOldKubeadm(start);
+  const first = runs.filter(({ laterStep }) => laterStep === undefined);
+  if (first.length > 0) endPreparationWith(draft, first, masters, isOld);
+  for (const [at, own] of groupBy(runs, ({ laterStep }) => laterStep))
+    beginStepWith(draft, at, own, isOld);
   const designs = new Map([
     ['running', draft.installed.running],
     ...draft.uploads.map(({ files }): [string, Topology] => [
@@ -110,6 +102,40 @@ export function planManifestChecks(
   ];
 }
 
+/**
+ * Adds dry runs to the checks of the first step. They come last, so that `--from 2` skips nothing else.
+ * Only PLAN.md has `giveUp`: change.sh sees the list, and prints the half that applies.
+ */
+function endPreparationWith(
+  { steps }: PlanDraft,
+  runs: readonly DryRun[],
+  masters: readonly SiteHost[],
+  isOld: boolean,
+): void {
+  const [step] = steps;
+  if (step === undefined) return;
+  const added = [
+    ...adviceItems(runs, masters, isOld),
+    stepText(texts.giveUp),
+    dryRunCommands(runs, masters),
+  ];
+  steps[0] = { ...step, check: [...step.check, ...added] };
+}
+
+/** Puts dry runs before the commands of the step at `at`, on the masters that the cluster has then. */
+function beginStepWith(
+  draft: PlanDraft,
+  at: number,
+  runs: readonly DryRun[],
+  isOld: boolean,
+): void {
+  const step = draft.steps[at];
+  if (step === undefined) return;
+  const masters = draft.siteOf(step.topology).controlPlanes;
+  const added = [...adviceItems(runs, masters, isOld), dryRunCommands(runs, masters)];
+  draft.steps[at] = { ...step, run: [...added, ...step.run] };
+}
+
 export function manifestScriptFiles({ manifestScript }: ChangePlan, header: string): BundleFile[] {
   if (manifestScript === undefined) return [];
   const about =
@@ -125,7 +151,7 @@ function dryRunsOf(draft: PlanDraft, start: PlanDraft, always: readonly string[]
   const isOld = hasOldKubeadm(start);
   const ofUpload = ({ files, step }: KubeadmUpload, options: readonly string[]): DryRun => ({
     config: files.folder,
-    step: isOld ? step : 0,
+    laterStep: isOld ? step : undefined,
     options,
   });
   const writes = draft.steps.flatMap(({ kind, hosts, topology }, at): DryRun[] => {
@@ -143,9 +169,9 @@ function dryRunsOf(draft: PlanDraft, start: PlanDraft, always: readonly string[]
     return [
       ...(upload === undefined ? [] : [ofUpload(upload, options)]),
       // The design must know the volumes, because the step asks only for the files that it names.
-      ...(upload === undefined && joins ? [{ config: 'running', step: 0, options }] : []),
+      ...(upload === undefined && joins ? [{ config: 'running', options }] : []),
       ...(earlier.every(({ isOptional }) => isOptional)
-        ? [{ config: 'cluster', step: 0, options: [...options, ...ifKept] }]
+        ? [{ config: 'cluster', options: [...options, ...ifKept] }]
         : []),
     ].map((run) => ({ ...run, joining }));
   });

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { clientAddressOf } from '../../design/graph/endpoint-target.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { survivalGoalOf } from '../../design/model/requirements/survival-goal.ts';
-import { meetsToleranceDemand } from '../../verdict/analysis/reaches.ts';
+import { meetsToleranceDemand } from '../../verdict/analysis/meets-demand.ts';
 import { verbatim } from '../../design/model/message.ts';
 import { runToEnd } from '../../design/model/utils/run-to-end.ts';
 import type { FailureDomainKind, Topology } from '../../design/model/topology.ts';

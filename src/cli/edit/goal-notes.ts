@@ -5,7 +5,7 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 import { bestRepair } from '../../verdict/advice/advise.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { describeDemand } from '../../verdict/analysis/describe-demand.ts';
-import { meetsToleranceDemand } from '../../verdict/analysis/reaches.ts';
+import { meetsToleranceDemand } from '../../verdict/analysis/meets-demand.ts';
 import { explainImpossibleGoal } from '../../verdict/goal/explain-impossible-goal.ts';
 import { goalOfDesign } from '../../verdict/goal/goal-of-design.ts';
 import { mostGoalHosts } from '../../verdict/goal/goal.ts';
