@@ -1,3 +1,4 @@
+import { memoizeByText } from '../../../design/model/utils/memoize.ts';
 import type { Evaluator, NameScope } from './evaluate.ts';
 import type { HclInputBlock } from './hcl.ts';
 import {
@@ -107,13 +108,9 @@ function computeOnce<Result>(compute: () => Result): () => Result | undefined {
   };
 }
 
-function memoizeByName(compute: (name: string) => Value): (name: string) => Value {
-  const known = new Map<string, () => Value>();
-  return (name) => {
-    const value = known.get(name) ?? computeOnce(() => compute(name));
-    known.set(name, value);
-    return value();
-  };
+function lazyValuesByName(compute: (name: string) => Value): (name: string) => Value {
+  const lazyValue = memoizeByText((name) => computeOnce(() => compute(name)));
+  return (name) => lazyValue(name)();
 }
 
 function lazyAttributesOf(
@@ -121,7 +118,7 @@ function lazyAttributesOf(
   scope: NameScope,
   evaluator: Evaluator,
 ): (name: string) => Value {
-  return memoizeByName((name) => evaluator.valueOf(block.attributes.get(name), scope));
+  return lazyValuesByName((name) => evaluator.valueOf(block.attributes.get(name), scope));
 }
 
 /** The folder that a `module` block uses. Undefined if it is not among the files. */
@@ -220,10 +217,10 @@ export function expandModule(
           ];
         }),
     );
-    const scope: NameScope = memoizeByName(
+    const scope: NameScope = lazyValuesByName(
       (first) =>
         new Lazy(
-          memoizeByName((name) => {
+          lazyValuesByName((name) => {
             if (first === 'var') {
               const given = input(name);
               return given
@@ -239,7 +236,7 @@ export function expandModule(
         ),
     );
     return new Lazy(
-      memoizeByName((name) =>
+      lazyValuesByName((name) =>
         evaluator.valueOf(findBlock('output', name)?.attributes.get('value'), scope),
       ),
     );

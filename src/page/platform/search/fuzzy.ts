@@ -1,3 +1,5 @@
+import { memoizeByText } from '../../../design/model/utils/memoize.ts';
+
 /** A range of characters: start inclusive, end exclusive. */
 export type TextRange = readonly [start: number, end: number];
 
@@ -15,22 +17,11 @@ interface Folded {
   readonly to: readonly number[];
 }
 
-/** Caches the normalised texts, because every keystroke searches the same ones again. */
-const known = new Map<string, Folded>();
-const mostKnown = 20_000;
-
-function foldCaseAndWidth(text: string): Folded {
-  let folded = known.get(text);
-  if (folded === undefined) {
-    if (known.size >= mostKnown) known.clear();
-    folded = foldCaseUncached(text);
-    known.set(text, folded);
-  }
-  return folded;
-}
-
-/** Normalises case and width (ｈａ → ha) and keeps the original positions. */
-function foldCaseUncached(text: string): Folded {
+/**
+ * Normalises case and width (ｈａ → ha) and keeps the original positions. Cached, because every
+ * keystroke searches the same texts again.
+ */
+const foldCaseAndWidth = memoizeByText((text): Folded => {
   let folded = '';
   const from: number[] = [];
   const to: number[] = [];
@@ -45,7 +36,7 @@ function foldCaseUncached(text: string): Folded {
     at += character.length;
   }
   return { text: folded, from, to };
-}
+});
 
 const letter = /[\p{L}\p{N}]/u;
 const ideograph = /\p{Script=Han}/u;

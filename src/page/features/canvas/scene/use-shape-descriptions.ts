@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { memoizeByText } from '../../../../design/model/utils/memoize.ts';
 import { type Layout, soleComponent } from '../../../../design/layout/layout.ts';
 import type { PlayedShape } from '../../../../verdict/analysis/scenario/played-scene.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
@@ -34,7 +35,7 @@ export function useShapeDescriptions(
   const { pick, say } = useText();
   return useMemo(
     () =>
-      memoizeById((id) => {
+      memoizeByText((id) => {
         const stack = layout.shapes.get(id);
         if (stack?.kind === 'stack') return describeHostStack(index, stack, found, played, t, pick);
         const only = index.hosts.has(id) ? soleComponent(index, id)?.id : undefined;
@@ -51,13 +52,4 @@ export function useShapeDescriptions(
       }),
     [index, layout, preview, found, played, compared, t, say, pick],
   );
-}
-
-function memoizeById(say: Say): Say {
-  const told = new Map<string, string>();
-  return (id) => {
-    const known = told.get(id) ?? say(id);
-    told.set(id, known);
-    return known;
-  };
 }
