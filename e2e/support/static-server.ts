@@ -1,7 +1,7 @@
-import { readFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import path from 'node:path';
-import { contentTypeOf } from '../../src/cli/serve/content-type.ts';
+import { lookup } from 'mrmime';
+import sirv from 'sirv';
 
 /** The build that is tested. */
 export const DIST = path.resolve(import.meta.dirname, '../../dist');
@@ -20,17 +20,15 @@ export function serveBuildBelow(
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://localhost');
     const name = pathname.endsWith('/') ? `${pathname}index.html` : pathname;
-    const file = path.join(build(), name.slice(prefix.length));
-    const inside = name.startsWith(prefix) && file.startsWith(build() + path.sep);
+    if (!name.startsWith(prefix)) return void response.writeHead(404).end();
+    for (const [key, value] of Object.entries(headersOf(name))) response.setHeader(key, value);
     const other = beside[name.slice(prefix.length)];
-    const found = async () => other ?? (await readFile(file));
-    void (inside ? found() : Promise.reject(new Error('outside'))).then(
-      (content) => {
-        const type = contentTypeOf(file);
-        response.writeHead(200, { 'content-type': type, ...headersOf(name) }).end(content);
-      },
-      () => response.writeHead(404).end(),
-    );
+    if (other !== undefined) {
+      const type = `${lookup(name) ?? 'text/plain'}; charset=utf-8`;
+      return void response.writeHead(200, { 'content-type': type }).end(other);
+    }
+    request.url = `/${name.slice(prefix.length)}`;
+    sirv(build(), { dev: true, extensions: [] })(request, response);
   });
   return new Promise((resolve) => {
     server.listen(0, '127.0.0.1', () => resolve(server));

@@ -1,3 +1,4 @@
+import crc32 from 'crc-32';
 import { strFromU8, strToU8 } from 'fflate';
 
 const signature = [0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a];
@@ -86,7 +87,7 @@ function insertPngChunk(
   view.setUint32(0, data.length);
   chunk.set(strToU8(type), 4);
   chunk.set(data, 8);
-  view.setUint32(chunk.length - 4, crc32(chunk.subarray(4, chunk.length - 4)));
+  view.setInt32(chunk.length - 4, crc32.buf(chunk.subarray(4, chunk.length - 4)));
   const head = signature.length + frame + 13;
   const result = new Uint8Array(whole.length + chunk.length);
   result.set(whole.subarray(0, head), 0);
@@ -123,14 +124,4 @@ function decodeTextChunk(type: 'iTXt' | 'tEXt', rest: Uint8Array): string | unde
   const translated = rest.indexOf(0, language + 1);
   if (language === -1 || translated === -1) return undefined;
   return strFromU8(rest.subarray(translated + 1));
-}
-
-/** CRC-32 as PNG wants it (annex D). */
-function crc32(bytes: Uint8Array): number {
-  let crc = 0xff_ff_ff_ff;
-  for (const byte of bytes) {
-    crc ^= byte;
-    for (let bit = 0; bit < 8; bit += 1) crc = (crc >>> 1) ^ ((crc & 1) === 1 ? 0xed_b8_83_20 : 0);
-  }
-  return (crc ^ 0xff_ff_ff_ff) >>> 0;
 }

@@ -2,13 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-
-const types: Readonly<Record<string, string>> = {
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript',
-  '.css': 'text/css',
-  '.svg': 'image/svg+xml',
-};
+import { lookup } from 'mrmime';
 
 /** A built page on this computer. Its files are compressed once, and kept by the browser. */
 export async function serveBuiltPage(
@@ -22,7 +16,7 @@ export async function serveBuiltPage(
       const content = files.get(file) ?? gzipSync(readFileSync(file));
       files.set(file, content);
       response.writeHead(200, {
-        'content-type': types[path.extname(file)] ?? 'application/octet-stream',
+        'content-type': lookup(file) ?? 'application/octet-stream',
         'content-encoding': 'gzip',
         'cache-control': pathname.includes('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',
       });

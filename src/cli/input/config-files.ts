@@ -73,7 +73,7 @@ export async function readConfigFiles(
       const bytesOf = () => readBytes(file, environment).catch(() => undefined);
       const configs = await configTextsOrEmpty(file, size, bytesOf);
       for (const each of configs) {
-        (kind === undefined || isConfig(each, kind) ? found : others).push({
+        (kind === undefined || each.isNotUtf8 || isConfig(each, kind) ? found : others).push({
           ...each,
           isInFolder: true,
         });
@@ -127,7 +127,11 @@ function unrecognisedFiles(all: readonly GivenConfig[]): readonly GivenConfig[] 
   if (all.some(looksLikePlaybook)) return [];
   return withCollectedHosts(all).filter(
     (each) =>
-      each.host === undefined && !each.isEnv && !isConfig(each) && !hasApiAddressOfNodes(each),
+      each.host === undefined &&
+      !each.isEnv &&
+      !each.isNotUtf8 &&
+      !isConfig(each) &&
+      !hasApiAddressOfNodes(each),
   );
 }
 

@@ -1,16 +1,12 @@
-import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import open from 'open';
 
 /** Opens an address in the default browser, if this computer has a screen. Never fails. */
 export function openInBrowser(url: string): void {
-  const [program, ...args] = browserCommand();
-  if (program === undefined) return;
-  const child = spawn(program, [...args, url], { detached: true, stdio: 'ignore' });
   // Ignores a missing program, because the user can open the printed URL.
-  child.once('error', () => undefined);
-  child.unref();
+  if (hasScreen()) open(url).catch(() => undefined);
 }
 
 /**
@@ -18,7 +14,7 @@ export function openInBrowser(url: string): void {
  * arguments, so the browser gets a private temporary page that redirects to the URL.
  */
 export function openSecretInBrowser(url: string): void {
-  if (browserCommand()[0] !== 'xdg-open') return openInBrowser(url);
+  if (!usesXdgOpen || !hasScreen()) return openInBrowser(url);
   try {
     const folder = mkdtempSync(join(tmpdir(), 'quorate-'));
     process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
@@ -35,10 +31,9 @@ export function openSecretInBrowser(url: string): void {
   }
 }
 
-function browserCommand(): readonly string[] {
-  const { env, platform } = process;
-  if (env['CI'] !== undefined) return [];
-  if (platform === 'darwin') return ['open'];
-  if (platform === 'win32') return ['cmd', '/c', 'start', ''];
-  return env['DISPLAY'] === undefined && env['WAYLAND_DISPLAY'] === undefined ? [] : ['xdg-open'];
+const usesXdgOpen = !['darwin', 'win32'].includes(process.platform);
+
+function hasScreen(): boolean {
+  const { CI, DISPLAY, WAYLAND_DISPLAY } = process.env;
+  return CI === undefined && (!usesXdgOpen || (DISPLAY ?? WAYLAND_DISPLAY) !== undefined);
 }

@@ -32,9 +32,9 @@ afterAll(() => {
 });
 
 it.each([
-  ['', 200, 'text/html; charset=utf-8'],
-  ['assets/a.js?v=1', 200, 'text/javascript; charset=utf-8'],
-  ['manual/', 200, 'text/html; charset=utf-8'],
+  ['', 200, 'text/html;charset=utf-8'],
+  ['assets/a.js?v=1', 200, 'text/javascript'],
+  ['manual/', 200, 'text/html;charset=utf-8'],
   ['manual/a.webp', 200, 'image/webp'],
   ['assets/', 404, null],
   ['assets', 404, null],

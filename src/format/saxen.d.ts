@@ -8,7 +8,7 @@ declare module 'saxen' {
     ): this;
     on(event: 'closeTag', handler: (name: string) => void): this;
     on(event: 'text', handler: (text: string) => void): this;
-    on(event: 'error', handler: (error: Error) => void): this;
+    on(event: 'error' | 'warn', handler: (error: Error) => void): this;
     parse(xml: string): void;
   }
 }
