@@ -1,14 +1,34 @@
 import { isRecord, type Fields } from '../../model/utils/is-record.ts';
 
+const templateSubnet = '10.0.0.0/24';
+
 /**
- * Removes the stretched host subnets without a `cidr`. In v1, a template's subnet stayed in that form
- * once the hosts had real addresses, and it must not pass for the user's word that sites share a VLAN.
+ * Replaces the stretched host subnets without a `cidr`, in which v1 kept a template's assumption that
+ * the zones share a VLAN. While all addresses are examples, such a subnet becomes the template's
+ * example again. Otherwise it is removed, because it must not pass for the user's word.
  */
 export function withoutEmptyStretchedSubnets(document: Fields): Fields {
-  const { network } = document;
-  if (!isRecord(network) || !Array.isArray(network['hostSubnets'])) return document;
-  const hostSubnets = network['hostSubnets'].filter(
+  const { network, checks, hosts, endpoints } = document;
+  if (!isRecord(network)) return document;
+  const subnets = listIn(network['hostSubnets']);
+  const stated = subnets.filter(
     (each) => !isRecord(each) || each['stretched'] !== true || each['cidr'] !== '',
   );
-  return { ...document, network: { ...network, hostSubnets } };
+  if (stated.length === subnets.length) return document;
+  const examples = isRecord(checks) ? listIn(checks['examples']) : [];
+  const addresses = [...listIn(hosts), ...listIn(endpoints)]
+    .filter(isRecord)
+    .flatMap((each) => each['addresses'] ?? each['address'] ?? []);
+  const isSketch =
+    addresses.every((each) => each === '' || examples.includes(each)) &&
+    !stated.some((each) => isRecord(each) && each['cidr'] === templateSubnet);
+  if (!isSketch || !isRecord(checks))
+    return { ...document, network: { ...network, hostSubnets: stated } };
+  return {
+    ...document,
+    network: { ...network, hostSubnets: [...stated, { cidr: templateSubnet, stretched: true }] },
+    checks: { ...checks, examples: [...examples, templateSubnet] },
+  };
 }
+
+const listIn = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);

@@ -43,13 +43,18 @@ describe('a file of quorate/v1', () => {
     expect([design.cluster.imageRegistry, design.cluster.kubeadm]).toEqual([wanted, undefined]);
   });
 
-  it('loses the emptied subnet of its template, and no other', () => {
+  it('keeps the emptied subnet of its template as an example, until a host has a real address', () => {
     const kept = [
       { cidr: '10.1.0.0/24', stretched: true },
       { cidr: '', stretched: false },
     ];
     const network = { hostSubnets: [{ cidr: '', stretched: true }, ...kept] };
-    expect(migrated({ network }).network.hostSubnets).toEqual(kept);
+    const hosts = [{ id: 'h', name: 'h', addresses: ['10.1.0.5'], interface: 'ens18' }];
+    expect(migrated({ network, hosts, checks: {} }).network.hostSubnets).toEqual(kept);
+    expect(migrated({ network, hosts, checks: { examples: ['10.1.0.5'] } })).toMatchObject({
+      network: { hostSubnets: [...kept, { cidr: '10.0.0.0/24', stretched: true }] },
+      checks: { examples: ['10.1.0.5', '10.0.0.0/24'] },
+    });
   });
 
   it.each(['cluster', 'checks', 'network', 'hosts', 'failureDomains'])(
