@@ -1,10 +1,7 @@
 import { inLanguage, type Language, type Localized } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import {
-  shortHashOfDesignText,
-  shortTopologyHash,
-} from '../../../design/persistence/topology-hash.ts';
-import { importedPrefix, newVersion } from './new-version.ts';
+import { shortTopologyHash } from '../../../design/persistence/topology-hash.ts';
+import { hashOfVersion, importedPrefix, newVersion } from './new-version.ts';
 import type { StoredVersion } from './version-storage.ts';
 
 export const asPasted: Localized = { en: 'As pasted' };
@@ -36,7 +33,7 @@ export function likelyRunningVersion(
   const candidates = versions.filter((each) => isImported(each) || each.origin === 'export');
   if (!candidates.some(isImported)) return candidates[0];
   return candidates.find(
-    (each) => isImported(each) || shortHashOfDesignText(each.text) !== shortTopologyHash(design),
+    (each) => isImported(each) || hashOfVersion(each) !== shortTopologyHash(design),
   );
 }
 
@@ -55,6 +52,6 @@ export function rivalVersions(
     .slice(0, versions.indexOf(likely))
     .filter((each) => each.origin === 'user' && !isImported(each));
   if (saved.length === 0) return [];
-  const known = new Set([shortTopologyHash(design), shortHashOfDesignText(likely.text)]);
-  return saved.filter(({ text }) => !known.has(shortHashOfDesignText(text)));
+  const known = new Set([shortTopologyHash(design), hashOfVersion(likely)]);
+  return saved.filter((each) => !known.has(hashOfVersion(each)));
 }

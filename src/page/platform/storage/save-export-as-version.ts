@@ -1,6 +1,5 @@
 import type { Topology } from '../../../design/model/topology.ts';
-import { shortHashOfDesignText } from '../../../design/persistence/topology-hash.ts';
-import { newVersion } from './new-version.ts';
+import { hashOfVersion, newVersion } from './new-version.ts';
 import type { VersionStorage } from './version-storage.ts';
 
 /** Saves an exported design as a version, unless the last export had the same files. */
@@ -11,10 +10,7 @@ export async function saveExportAsVersion(
 ): Promise<void> {
   const version = newVersion(designId, topology, { name: '', note: '', origin: 'export' });
   const last = (await versions.list(designId)).find(({ origin }) => origin === 'export');
-  if (
-    last !== undefined &&
-    shortHashOfDesignText(last.text) === shortHashOfDesignText(version.text)
-  ) {
+  if (last !== undefined && hashOfVersion(last) === hashOfVersion(version)) {
     return;
   }
   await versions.add(version);

@@ -112,7 +112,7 @@ it('gives a returning host everything that was typed for it', () => {
         const [link, other] = draft.index.topology.links.filter(
           (each) => each.kind === 'forwards' && [each.from, each.to].includes(lost.id),
         );
-        if (link && happens()) draft.patch('links', link.id, { role: 'standby' });
+        if (link && happens()) draft.patch('links', link.id, { mode: 'standby' });
         if (other && happens()) draft.run({ type: 'remove', ids: [other.id] });
         const cluster = draft.index.clusterOfMember.get(lost.id);
         const members = cluster?.members.map((it) => ({

@@ -43,7 +43,8 @@ export function settingsOfHost(index: TopologyIndex, host: Host): unknown {
         ],
       ]),
     ),
-    standbyLinks: ownLinks.filter((link) => link['role'] === 'standby').length,
+    standbyLinks: ownLinks.filter((link) => link.kind === 'forwards' && link.mode === 'standby')
+      .length,
     notes: notes.filter(({ on }) => on === host.id).length,
     waivers: checks.waivers.filter(({ element = '' }) => ids.has(element)).length,
   };
