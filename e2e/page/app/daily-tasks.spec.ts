@@ -31,6 +31,8 @@ test('the verdict leads from a list of hosts to a sound design, and to a slide',
   await answer(/^They do$/);
   await expect(verdict.sentence).toContainText('an address can move');
   await answer(/^Same VLAN$/);
+  await expect(verdict.sentence).toContainText('share a subnet');
+  await answer('Yes, 10.20.0.0/22');
   await expect(verdict.sentence).toHaveText('Survives any one host or zone');
   for (const zone of ['FRA-1', 'WITNESS']) {
     expect(await canvas.shows(canvas.shape('zone', zone)), zone).toBe(true);

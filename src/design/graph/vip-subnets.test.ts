@@ -14,7 +14,16 @@ function straysOnOneSegment(...subnets: string[]): string[] {
   return strays.map(({ host }) => host.name);
 }
 
-it('lets one segment overrule an assumed subnet, but not a stated one', () => {
-  expect(straysOnOneSegment()).toEqual([]);
+it('finds a holder outside the VIP’s subnet, although it is on the same segment', () => {
+  expect(straysOnOneSegment('10.0.0.0/23')).toEqual([]);
+  expect(straysOnOneSegment()).toEqual(['lb-2']);
   expect(straysOnOneSegment('10.0.0.0/24', '10.0.1.0/24')).toEqual(['lb-2']);
+});
+
+it('compares an IPv6 VIP with the IPv6 address of a dual-stack holder', () => {
+  const design = topology().stacked(3).loadBalancers(2).vip('fd00:1::100').build();
+  design.hosts.find(({ name }) => name === 'lb-1')!.addresses.push('fd00:1::11');
+  design.hosts.find(({ name }) => name === 'lb-2')!.addresses.push('fd00:2::12');
+  const strays = vipHostsOutsideSubnet(indexTopology(design), design.endpoints[0] as VipEndpoint);
+  expect(strays.map(({ host }) => host.name)).toEqual(['lb-2']);
 });

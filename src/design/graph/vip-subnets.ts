@@ -46,28 +46,32 @@ export function vipHostsOutsideSubnet(index: TopologyIndex, endpoint: VirtualIp)
 }
 
 /**
- * Corrects the `strays` that addresses suggest by the `segment` of each site. A host on another
- * segment is certainly outside. On one segment, an assumed subnet does not keep the VIP from a site.
+ * Adds the hosts on another `segment` to the `strays` that addresses suggest. One segment excuses
+ * no stray, because a layer-2 network does not make two subnets one.
  */
 function straysGivenSegments(index: TopologyIndex, endpoint: VirtualIp, strays: Strays): Strays {
   const holders = vipHostsByPriority(index, endpoint);
   const inside = holders.filter((host) => strays.every((each) => each.host !== host));
-  const vip = vipOrFirstHostAddress(index, endpoint);
-  const isJoined = shareLayer2(index, sitesOfVip(index, endpoint), vip) === true;
   const home = inside.find((host) =>
     holders.some((other) => areOnDifferentSegments(index, host, other)),
   );
   const apart = holders.filter((host) => home && areOnDifferentSegments(index, home, host));
-  // Only a holder with an address shows that the VIP's subnet exists. Otherwise the VIP may be mistyped.
-  const addressed = inside.filter((host) => hostOrNeighbourAddress(index, endpoint, host));
   return [
     ...apart.map((host) => ({ host, subnet: { cidr: '', declared: true } })),
-    ...strays.filter(
-      ({ host, subnet }) =>
-        !apart.includes(host) &&
-        (subnet.declared || !isJoined || !isInOtherSite(index, host, addressed)),
-    ),
+    ...strays.filter(({ host }) => !apart.includes(host)),
   ];
+}
+
+/** The address of a VIP's host that is compared with `vip`. Undefined if it has none of that family. */
+export function holderAddressFor(
+  index: TopologyIndex,
+  endpoint: VirtualIp,
+  host: Host,
+  vip: string,
+): string | undefined {
+  return [hostOrNeighbourAddress(index, endpoint, host) ?? '', ...host.addresses].find(
+    (address) => ipFamily(address) !== undefined && ipFamily(address) === ipFamily(vip),
+  );
 }
 
 /** The subnets of the masters, etcd members and load balancers, by zone. */
@@ -145,14 +149,14 @@ function offSubnetHostsByLocation(
 function offSubnetHostsByAddress(index: TopologyIndex, endpoint: VirtualIp, vip: string): Strays {
   const prefix = endpoint.kind === 'vip' ? endpoint.prefixLength : undefined;
   const holders = vipHostsOf(index, endpoint).flatMap((host): Holder[] => {
-    const address = hostOrNeighbourAddress(index, endpoint, host) ?? '';
+    const address = holderAddressFor(index, endpoint, host, vip) ?? '';
     const [subnet, usual] = [subnetOf(index, address, prefix), subnetOf(index, address)];
-    if (subnet === undefined || usual === undefined || ipFamily(address) !== ipFamily(vip))
-      return [];
+    if (subnet === undefined || usual === undefined) return [];
     return [{ host, address, subnet, usual, zone: networkSiteOf(index, host)?.id }];
   });
   const inside = holders.filter(({ subnet }) => cidrContains(subnet.cidr, vip));
-  const apart = vipHostsInOtherZones(inside, vip);
+  const isJoined = shareLayer2(index, sitesOfVip(index, endpoint), vip) === true;
+  const apart = isJoined ? [] : vipHostsInOtherZones(inside, vip);
   // For a host outside the VIP's widest possible subnet, the mismatch is certain and counts as
   // `declared`.
   const own = subnetOf(index, vip);
@@ -191,14 +195,6 @@ function vipHostsInOtherZones(holders: readonly Holder[], vip: string): readonly
   return holders.filter(
     ({ usual }) => !usual.declared && !near.some((each) => each.usual.cidr === usual.cidr),
   );
-}
-
-/** Whether `host` is in a site that has none of `others`. False if there are no others. */
-export function isInOtherSite(index: TopologyIndex, host: Host, others: readonly Host[]): boolean {
-  const site = networkSiteOf(index, host);
-  const isElsewhere = (other: Host): boolean =>
-    ![site, undefined].includes(networkSiteOf(index, other));
-  return site !== undefined && others.length > 0 && others.every(isElsewhere);
 }
 
 /** Whether two hosts are known to be on different segments. */

@@ -84,7 +84,9 @@ describe('a VIP whose hosts may be in two subnets', () => {
   it('takes an answer', () => {
     const design = vipAcrossZones(['10.20.1.5', '10.20.2.5'], '10.20.1.100').build();
     const yes = answerFirstQuestion(design, 'Same VLAN');
-    expect([yes.rules.includes('lb/vip-subnet'), yes.unknown, yes.sentence]).toEqual([
+    expect(yes.sentence).toBe('Survives any one host or zone, if lb-1 and lb-2 share a subnet.');
+    const joined = answerFirstQuestion(yes.after, 'Yes, 10.20.0.0/22');
+    expect([joined.rules.includes('lb/vip-subnet'), joined.unknown, joined.sentence]).toEqual([
       false,
       [],
       undefined,

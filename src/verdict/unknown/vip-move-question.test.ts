@@ -5,7 +5,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { answerFirstQuestion } from '../../testing/verdict/open-verdict.ts';
+import { answerFirstQuestion, conditionalVerdictText } from '../../testing/verdict/open-verdict.ts';
 import { switchFront } from '../advice/switches/switch-front.ts';
 import { checkDesign } from '../diagnostics/run.ts';
 import { questionOf } from './questions.ts';
@@ -75,10 +75,15 @@ describe('a VIP across zones', () => {
     const yes = answerFirstQuestion(design, isCloud ? 'It can move' : 'Same VLAN').after;
     const no = answerFirstQuestion(design, isCloud ? 'It cannot' : 'Routed').after;
     expect([design, yes, no].map(colourOf)).toEqual(['amber', 'green', 'red']);
-    for (const address of ['10.0.0.77', '10.0.7.5']) {
-      for (const answered of [yes, no])
-        expect(judge(indexTopology(withAddress(answered, 'host-lb2', address))).facts).toEqual([]);
-    }
+    for (const answered of [yes, no])
+      expect(judge(indexTopology(withAddress(answered, 'host-lb2', '10.0.0.77'))).facts).toEqual(
+        [],
+      );
+    // Only a stated subnet decides about an address in another /24. Otherwise that is a new question.
+    const [stray, routed] = [yes, no].map((each) => withAddress(each, 'host-lb2', '10.0.7.5'));
+    expect(colourOf(stray!)).toBe(design.network.hostSubnets.length > 0 ? 'red' : 'amber');
+    expect(conditionalVerdictText(stray!) ?? '').not.toContain('ARP');
+    expect(judge(indexTopology(routed!)).facts).toEqual([]);
   });
 
   it('is asked about again if it reaches a further zone', () => {
