@@ -3,23 +3,24 @@ import { expect, it } from 'vitest';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import { cidrContains } from '../../design/model/network/ip.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { runCommands } from '../../testing/edits/run-commands.ts';
+import { typeAddress } from '../../testing/designs/sketch.ts';
 import { changeDesign } from './change-design.ts';
 import { messageRenderer } from './voice.ts';
 
-const putMaster = (design: Topology, address: string, at = 0): Topology =>
+const putMasters = (design: Topology, addresses: readonly string[]): Topology =>
   changeDesign(
     design,
-    { hosts: [{ name: `m${at}`, roles: ['master'], address }] },
+    { hosts: addresses.map((address, at) => ({ name: `m${at}`, roles: ['master'], address })) },
     messageRenderer('en'),
   );
 
-it('moves the networks that Quorate chose away from the hosts', () =>
+it('moves the networks that Quorate chose away from the network of new hosts', () =>
   fc.assert(
     fc.property(
-      fc.shuffledSubarray(['10.96.0.5', '10.112.0.5', '10.244.1.5', '10.32.0.5', '172.24.0.5']),
-      (addresses) => {
-        const { podSubnets, serviceSubnets } = addresses.reduce(putMaster, blankTopology()).cluster;
+      fc.shuffledSubarray(['10.96.0', '10.112.0', '10.244.1', '10.32.0', '172.24.0']),
+      (networks) => {
+        const addresses = networks.flatMap((each) => [`${each}.5`, `${each}.6`]);
+        const { podSubnets, serviceSubnets } = putMasters(blankTopology(), addresses).cluster;
         const taken = [...podSubnets, ...serviceSubnets].filter((network) =>
           addresses.some((each) => cidrContains(network, each)),
         );
@@ -34,17 +35,27 @@ it('keeps a network that the user chose, and that of a running cluster', () => {
   const chosen = { ...blank, cluster: { ...blank.cluster, serviceSubnets: ['10.96.0.0/20'] } };
   const running = { ...blank, checks: { ...blank.checks, runningVersion: '1.35.1' } };
   for (const design of [chosen, running])
-    expect(putMaster(design, '10.96.0.5').cluster).toEqual(design.cluster);
+    expect(putMasters(design, ['10.96.0.5', '10.96.0.6']).cluster).toEqual(design.cluster);
 });
 
-it('also moves them for an address that is typed on the page', () => {
-  const design = putMaster(blankTopology(), '10.0.0.5');
-  const patch = { addresses: ['10.96.0.5'] };
-  const typed = runCommands(design, {
-    type: 'update-element',
-    collection: 'hosts',
-    id: design.hosts[0]!.id,
-    patch,
+it('keeps them for addresses that are mistyped one by one, in a command or on the page', () => {
+  const start = putMasters(blankTopology(), ['10.0.0.5', '10.0.0.6', '10.0.0.7']);
+  const typo = fc.record({
+    at: fc.nat(2),
+    network: fc.constantFrom('10.244.0', '10.96.0'),
+    isOnPage: fc.boolean(),
   });
-  expect(typed.cluster.serviceSubnets).toEqual(['10.112.0.0/16']);
+  fc.assert(
+    fc.property(fc.array(typo, { minLength: 1, maxLength: 4 }), (typos) => {
+      const design = typos.reduce((before, { at, network, isOnPage }) => {
+        const { id, name } = before.hosts[at]!;
+        const address = `${network}.${at + 5}`;
+        return isOnPage
+          ? typeAddress(before, id, address)
+          : changeDesign(before, { hosts: [{ name, address }] }, messageRenderer('en'));
+      }, start);
+      expect(design.cluster).toEqual(start.cluster);
+    }),
+    { numRuns: 30 },
+  );
 });

@@ -12,6 +12,9 @@ export const rule = ruleOnDesign({
   },
   why: 'Every node routes the pod network into the overlay, so packets for hosts in that range never leave the node.',
   remedy: 'Choose a pod network that no host, router or other site uses.',
+  remedies: {
+    hosts: 'If an address is mistyped, correct it. Otherwise choose another pod network.',
+  },
   field: 'podSubnets',
   references: [
     'Kubernetes, Cluster Networking: https://kubernetes.io/docs/concepts/cluster-administration/networking/',

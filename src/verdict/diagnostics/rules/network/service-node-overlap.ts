@@ -12,6 +12,9 @@ export const rule = ruleOnDesign({
   },
   why: 'kube-proxy handles the service network on every node, so a host in that range may be unreachable from all of them.',
   remedy: 'Choose a service network that no host, router or other site uses.',
+  remedies: {
+    hosts: 'If an address is mistyped, correct it. Otherwise choose another service network.',
+  },
   field: 'serviceSubnets',
   references: [
     'Kubernetes, Cluster Networking: https://kubernetes.io/docs/concepts/cluster-administration/networking/',
