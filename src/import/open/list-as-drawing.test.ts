@@ -57,7 +57,7 @@ describe('a list that starts a design', () => {
 
   it('gets networks without its hosts', async () => {
     const { design } = await importList(
-      'name,ip,role\na,10.244.0.11,master\nb,10.96.0.12,worker\n',
+      'name,ip,role\na,10.244.0.11,master\nb,10.244.0.12,worker\nc,10.96.0.13,worker\nd,10.96.0.14,worker\n',
     );
     const { podSubnets, serviceSubnets } = design.cluster;
     expect([podSubnets, serviceSubnets]).toEqual([['10.32.0.0/16'], ['10.112.0.0/16']]);
