@@ -6,6 +6,8 @@ import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { buildGoalDesign } from '../../../verdict/goal/build.ts';
 import { usualGoal } from '../../../verdict/goal/goal.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
+import { vipWithPrefix } from '../../graph/vip-prefix.ts';
+import { typeAddress } from '../../../testing/designs/sketch.ts';
 import { blankTopology } from '../../model/blank-topology.ts';
 import { templateById } from '../../model/templates/registry.ts';
 import type { Topology, ComponentKind } from '../../model/topology.ts';
@@ -76,6 +78,17 @@ it('takes a value as stated when somebody enters it, even the same one', () => {
   ).toEqual([]);
   expect(edited.checks.examples).not.toContain('10.0.0.10');
   expect(edited.checks.examples).not.toContain('10.0.0.0/24');
+});
+
+it('gives the VIP no prefix length for an address typed inside the example subnet', () => {
+  const edited = runCommands(
+    template(),
+    patchCommand('endpoints', 'vip-1', { address: '10.0.0.9' }),
+  );
+  expect(edited.network.hostSubnets).toEqual([]);
+  expect(vipWithPrefix(edited, { address: '10.0.0.9' })).toBe('10.0.0.9/32');
+  const prefixed = typeAddress(template(), 'host-lb-1', '10.0.0.11/24');
+  expect(vipWithPrefix(prefixed, { address: '10.0.0.9' })).toBe('10.0.0.9/24');
 });
 
 it('takes a value that a text editor replaced as stated', () => {
