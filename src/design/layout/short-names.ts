@@ -2,6 +2,7 @@ import { indexTopology, type TopologyIndex } from '../graph/topology-index.ts';
 import { groupBy } from '../model/utils/group-by.ts';
 import { memoizeWeak } from '../model/utils/memoize.ts';
 import type { Host } from '../model/topology.ts';
+import { widthOf } from './text-size.ts';
 
 /**
  * Matches a qualified host name and captures its DNS suffix. IP addresses and names such as
@@ -29,6 +30,15 @@ export function shortHostName({ topology }: TopologyIndex, name: string): string
   const endings = sharedDnsSuffixes(topology.hosts);
   return endings.length > 0 && endings.includes(dnsSuffixOf(name)) ? withoutSuffix(name) : name;
 }
+
+/** The width of the longest name on a card, in pixels. */
+export const maxHostNameWidth = memoizeWeak((index: TopologyIndex) =>
+  index.topology.hosts.reduce(
+    (most, { name }) =>
+      Math.max(most, widthOf(shortHostName(index, name), { size: 14, bold: true })),
+    0,
+  ),
+);
 
 /** Number of characters of a name that fit on a zoomed-out card. */
 const longestFarName = 24;
