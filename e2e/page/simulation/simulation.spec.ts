@@ -151,6 +151,16 @@ test('the command palette answers “fail …”, and the answer becomes a slide
     .toContain('image/png');
 });
 
+test('a button brings back the timeline that Problems covers', async ({ unopened: designer }) => {
+  const { simulation } = designer;
+  await designer.openPanel('problems');
+  await simulation.begin();
+  await simulation.ask('zone-a');
+  await expect(simulation.times).toBeHidden();
+  await simulation.answer.getByRole('button', { name: label('simulation:showTimes') }).click();
+  await expect(simulation.times).toBeVisible();
+});
+
 test('zones are isolated until they are reconnected, and processes and links fail', async ({
   unopened: designer,
 }) => {

@@ -31,6 +31,7 @@ describe('suggested changes', () => {
     const [move] = changes;
     expect(renderMessage(move!.label, 'en')).toBe('Move lb-2 to zone-b');
     expect(move).toMatchObject({ hosts: 0, tolerates: { zone: 1, rack: null } });
+    expect(move!.cost.map((each) => renderMessage(each, 'en'))).not.toContain('Moves lb-2');
     // The move lowers the downtime from 265 to 2.9 minutes a year.
     expect(move!.minutesSaved).toBeGreaterThan(255);
     expect(labels(changes).filter((label) => label.startsWith('Move lb'))).toHaveLength(1);

@@ -15,6 +15,10 @@ const causeTexts = localizedTexts({
   'no-endpoint': 'nothing answers at the address that clients use',
   'no-quorum':
     'etcd has no quorum ({up} of {voters} {voters|voter|voters} {up|is|are} up, {quorumSize} needed)',
+  'voters-apart':
+    'etcd has no quorum ({up} of {voters} voters are up, but fewer than {quorumSize} reach each other)',
+  'quorum-elsewhere':
+    'etcd’s quorum cannot be reached from here ({up} of {voters} {voters|voter|voters} {up|is|are} up, {reached} reachable)',
   'no-voters': 'etcd has no voting member',
   'no-control-plane': 'no usable master behind the endpoint',
   'no-space': 'etcd is out of space (NOSPACE alarm)',
@@ -39,8 +43,16 @@ export function describeOutageCause(
   if (cause !== 'no-quorum') return message(causeTexts[cause]);
   const cluster = clusterWithoutQuorum(index, state);
   if (cluster === undefined) return message(causeTexts['no-voters']);
-  const { up, voters, quorumSize } = cluster;
-  return message(causeTexts['no-quorum'], { up, voters, quorumSize });
+  return describeLostQuorum(cluster);
+}
+
+function describeLostQuorum({ up: reached, voters, quorumSize, split }: EtcdState): Message {
+  const up = split?.running ?? reached;
+  if (split === undefined || up < quorumSize)
+    return message(causeTexts['no-quorum'], { up, voters, quorumSize });
+  return split.connected < quorumSize
+    ? message(causeTexts['voters-apart'], { up, voters, quorumSize })
+    : message(causeTexts['quorum-elsewhere'], { up, voters, reached });
 }
 
 /**

@@ -51,6 +51,7 @@ function SuggestedChange({ change }: { change: NextChange }): ReactElement {
   const edit = useEdit();
   const { id, label, commands, minutesSaved } = change;
   const { pointing, endPreview } = useHoverPreview(commands);
+  const saving = { time: say(downtimeText(minutesSaved)) };
   const apply = (): void => {
     endPreview();
     const { ok } = edit({ type: 'batch', label, commands });
@@ -62,8 +63,10 @@ function SuggestedChange({ change }: { change: NextChange }): ReactElement {
         {say(asSentences(change.moves))}{' '}
         <span className={styles['small']}>
           {id === repairId(0)
-            ? say(describeRepairOutcome(change))
-            : t('better.saves', { time: say(downtimeText(minutesSaved)) })}
+            ? [minutesSaved > 0 && t('better.savesAnd', saving), say(describeRepairOutcome(change))]
+                .filter(Boolean)
+                .join(' ')
+            : t('better.saves', saving)}
         </span>
       </p>
       <Button

@@ -31,6 +31,7 @@ export const texts = {
     computing: 'Looking for changes to your design…',
     none: 'No small change saves much downtime.',
     saves: 'Saves {time}',
+    savesAnd: 'Saves {time}.',
     apply: 'Apply',
     applied: 'Applied: {change}',
     find: 'Find a design that survives more…',

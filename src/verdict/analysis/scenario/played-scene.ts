@@ -32,6 +32,8 @@ export interface PlayedShape {
   readonly up?: number;
   readonly voters?: number;
   readonly quorum?: number;
+  /** The most voters that reach each other, if a partition makes them fewer than `up`. */
+  readonly connected?: number;
   /** Whether requests are still sent to this element, and fail. */
   readonly losesRequests?: boolean;
   /** Names of the VIPs that this element holds. */

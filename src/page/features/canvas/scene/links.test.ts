@@ -9,6 +9,8 @@ import { templateById } from '../../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { membershipId } from '../../../../design/graph/connections.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
+import { explainScenario } from '../../../../verdict/analysis/scenario/explain-scenario.ts';
+import { simulateScene } from '../../../../verdict/analysis/scenario/simulate-scene.ts';
 import type { LinkEnd } from './lines.ts';
 import { elementOfLine, buildCanvasLinks, type CanvasLink } from './links.ts';
 
@@ -131,4 +133,20 @@ describe('buildCanvasLinks', () => {
     const [link] = linksOf(topology().stacked(1).loadBalancers(1).build());
     expect(link?.data?.target).toEqual({ host: 'host-m1', first: true, last: false });
   });
+});
+
+it('puts no scissors on a line that a working link uses too', () => {
+  const index = indexTopology(templateById('stacked-3-zones')!.build());
+  const scenario = { failed: [], cuts: [['zone-a', 'zone-b']] };
+  const links = buildCanvasLinks({
+    index,
+    layout: layoutTopology(index),
+    selection: new Set(),
+    marks: new Map(),
+    played: simulateScene(index, scenario, explainScenario(index, scenario)),
+    describe: () => '',
+  });
+  const cut = links.flatMap(({ data }) => (data?.played === 'cut' ? data : []));
+  expect(cut.filter((each) => each.sharesWorkingLine)).toHaveLength(2);
+  expect(cut.filter((each) => !each.sharesWorkingLine).map(({ kind }) => kind)).toEqual(['member']);
 });

@@ -8,7 +8,7 @@ import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import type { LinkLane } from '../../../../design/layout/lanes.ts';
 import type { Detour } from '../../../../design/layout/link-path.ts';
 import { depthOf } from './depth-of.ts';
-import { drawnLines, linkEndOf, type LinkEnd, type LinkKind } from './lines.ts';
+import { drawnLines, linkEndOf, type Line, type LinkEnd, type LinkKind } from './lines.ts';
 import type { Mark } from './preview.ts';
 
 export type LinkData = {
@@ -25,6 +25,8 @@ export type LinkData = {
   active: boolean;
   /** Whether there are so many links of this kind that they would hide each other. */
   dense: boolean;
+  /** Whether a working link enters the target on the same line, where scissors would mislead. */
+  sharesWorkingLine: boolean;
   /** Hosts that contain the ends, and whether an end is the first or last row there. */
   source: LinkEnd;
   target: LinkEnd;
@@ -62,6 +64,13 @@ export function buildCanvasLinks(input: LinkInput): CanvasLink[] {
   for (const { id, kind } of lines) {
     if (!lanes.has(id)) counts.set(kind, (counts.get(kind) ?? 0) + 1);
   }
+  const playedOf = (line: Line): PlayedLink | undefined =>
+    input.played?.link({ ...line, id: line.element, process: vipProcessOf(line.kind) });
+  const reached = new Set(
+    (input.played === undefined ? [] : lines)
+      .filter((line) => lanes.has(line.id) && line.quiet !== true && !isBroken(playedOf(line)))
+      .map(({ to }) => to),
+  );
   return lines.flatMap((line): CanvasLink[] => {
     const { element } = line;
     const selected = input.selection.has(element);
@@ -72,7 +81,7 @@ export function buildCanvasLinks(input: LinkInput): CanvasLink[] {
           input.selection.has(end) ||
           input.selection.has(input.layout.shapes.get(end)?.parent ?? ''),
       );
-    const played = input.played?.link({ ...line, id: element, process: vipProcessOf(line.kind) });
+    const played = playedOf(line);
     const mark = input.marks.get(line.id) ?? input.marks.get(element);
     if (line.quiet === true && !active && mark === undefined && played === undefined) return [];
     return [
@@ -88,7 +97,11 @@ export function buildCanvasLinks(input: LinkInput): CanvasLink[] {
         domAttributes: unread,
         zIndex:
           depthOf[
-            played === 'dead' ? 'deadLink' : active || played === 'loses' ? 'activeLink' : 'link'
+            played === 'dead' || played === 'cut'
+              ? 'deadLink'
+              : active || played === 'loses'
+                ? 'activeLink'
+                : 'link'
           ],
         data: {
           kind: line.kind,
@@ -100,6 +113,7 @@ export function buildCanvasLinks(input: LinkInput): CanvasLink[] {
           played,
           active,
           dense: !lanes.has(line.id) && (counts.get(line.kind) ?? 0) >= denseFrom,
+          sharesWorkingLine: played === 'cut' && lanes.has(line.id) && reached.has(line.to),
           source: linkEndOf(input.index, input.layout, line.from),
           target: linkEndOf(input.index, input.layout, line.to),
         },
@@ -107,6 +121,9 @@ export function buildCanvasLinks(input: LinkInput): CanvasLink[] {
     ];
   });
 }
+
+const isBroken = (played: PlayedLink | undefined): boolean =>
+  played === 'cut' || played === 'dead' || played === 'failed';
 
 /** The process on the member that holds the address of an endpoint. */
 function vipProcessOf(kind: LinkKind): 'keepalived' | 'kube-vip' | undefined {
