@@ -5,7 +5,7 @@ import { testIds } from '../../src/page/ui/test-ids.ts';
 import { wholeLabel } from '../support/labels.ts';
 import { serveBuildBelow } from '../support/static-server.ts';
 import { ProgramGroup, waitForValue, type Browser } from './browser.ts';
-import { ESCAPE, SHIFT, UserPage } from './page.ts';
+import { CONTROL, ENTER, ESCAPE, SHIFT, UserPage } from './page.ts';
 
 const byId = (id: string): string => `[data-testid="${id}"]`;
 const canvas = `${byId(testIds.canvas)} *`;
@@ -73,5 +73,22 @@ async function mainJob(page: UserPage, address: string, downloads: string): Prom
   await page.see(byId(testIds.template('stacked-3-zones')));
   await page.open(link);
   await page.see(canvas, /^master-5$/);
+  await renameAndUndo(page);
   return link;
+}
+
+/** Enter and a click elsewhere commit a whole name, and undo takes back a whole name. */
+async function renameAndUndo(page: UserPage): Promise<void> {
+  await page.click(canvas, /^master-5$/);
+  await page.click('#inspector input');
+  await page.typeOver('fra');
+  await page.press(ENTER);
+  await page.see(canvas, /^fra$/);
+  await page.press(CONTROL, 'z');
+  await page.see(canvas, /^master-5$/);
+  await page.typeOver('muc');
+  await page.click(canvas, /^lb-1$/);
+  await page.see(canvas, /^muc$/);
+  await page.press(CONTROL, 'z');
+  await page.see(canvas, /^master-5$/);
 }

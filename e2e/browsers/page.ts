@@ -3,7 +3,8 @@ import { waitForValue, type Browser } from './browser.ts';
 /** Special keys, as the characters that WebDriver uses for them. */
 export const SHIFT = '\uE008';
 export const ESCAPE = '\uE00C';
-const CONTROL = '\uE009';
+export const ENTER = '\uE007';
+export const CONTROL = '\uE009';
 
 /** Runs in the page. Returns the middle of the first visible element with this name or text. */
 const look = `
@@ -79,6 +80,12 @@ export class UserPage {
       ...keys.toReversed().map((value) => ({ type: 'keyUp', value })),
     ];
     await this.#browser.send('actions', { actions: [{ type: 'key', id: 'keyboard', actions }] });
+  }
+
+  /** Replaces the text of the focused field, key by key. */
+  async typeOver(text: string): Promise<void> {
+    await this.press(CONTROL, 'a');
+    for (const letter of text) await this.press(letter);
   }
 
   /** The text on the clipboard. Only a key press may read it. */

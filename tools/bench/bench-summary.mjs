@@ -78,6 +78,31 @@ function canvas(browser, hosts) {
 }
 
 /**
+ * Returns the medians of typing, its commit and undo at 100 hosts.
+ *
+ * @param {string} browser
+ */
+export function measureTyping(browser) {
+  /** @type {readonly Record<Page, Run[Page]['measured']>[]} */
+  const runs = JSON.parse(runBenchmark('typing.js', [browser, String(RUNS)], 10));
+  return ['type', 'commit', 'undo'].map((gesture) => {
+    const of = (/** @type {Page} */ page) =>
+      median(runs.map((run) => run[page][gesture]?.task ?? 0));
+    return { gesture, designer: of('designer'), bare: of('bare') };
+  });
+}
+
+/** Builds the designer's page and the bare page. */
+export async function buildBothPages() {
+  await build({ root: ROOT, logLevel: 'warn' });
+  // The bare page has its own root folder.
+  await build({
+    configFile: path.join(ROOT, 'tools/bench/vite.bare-page.config.ts'),
+    logLevel: 'warn',
+  });
+}
+
+/**
  * Returns the medians for Mermaid and for Files.
  *
  * @param {string} browser
@@ -178,13 +203,8 @@ function withFigures(page, rows) {
  * @param {boolean} update
  */
 export async function benchSummary(browser, update) {
-  await build({ root: ROOT, logLevel: 'warn' });
+  await buildBothPages();
   await build({ configFile: path.join(ROOT, 'tools/build/vite.cli.config.ts'), logLevel: 'warn' });
-  // The bare page has its own root folder.
-  await build({
-    configFile: path.join(ROOT, 'tools/bench/vite.bare-page.config.ts'),
-    logLevel: 'warn',
-  });
   const [hundred, thousand] = [canvas(browser, 100), canvas(browser, 1000)];
   const { changes } = JSON.parse(runBenchmark('analysis.js', ['thousand']));
   /** @type {readonly Figures[]} */

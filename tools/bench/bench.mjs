@@ -1,9 +1,10 @@
 /**
  * `npm run bench` measures every figure of docs/development/performance.md, and writes them there with
- * `--update`. Three parts give details:
+ * `--update`. Four parts give details:
  * - `analysis`: time and memory of the exact analysis, with each design in its own process, compared
  *   with SCRAM (Debian package `scram`) on the same fault trees, if it is installed
  * - `rules`: all rules on designs with 100 and 1,000 hosts
+ * - `typing`: a letter, a commit and an undo at 100 hosts, compared with the bare page
  * - `panels`: the first opening of Mermaid and Files, with and without a rest before it, and a later one
  */
 import { spawnSync } from 'node:child_process';
@@ -11,7 +12,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import path from 'node:path';
 import { build } from 'vite';
-import { benchSummary, measurePanels } from './bench-summary.mjs';
+import { benchSummary, buildBothPages, measurePanels, measureTyping } from './bench-summary.mjs';
 import { ROOT, runBenchmark, printedTable } from './bench-tools.mjs';
 import { findBrowser } from '../check/browser.mjs';
 import { which } from '../check/tools.mjs';
@@ -166,8 +167,23 @@ async function panels() {
   ]);
 }
 
+async function typing() {
+  await buildBothPages();
+  console.log('Milliseconds of the main thread. type: for each letter, the commit included.\n');
+  printedTable([
+    ['', 'Quorate', 'bare page', 'ratio'],
+    ...measureTyping(browserPath()).map(({ gesture, designer, bare }) => [
+      gesture,
+      designer.toFixed(1),
+      bare.toFixed(1),
+      // The bare page has no commit.
+      gesture === 'commit' ? '' : (designer / bare).toFixed(2),
+    ]),
+  ]);
+}
+
 const [part] = process.argv.slice(2);
-const details = { analysis, rules, panels };
+const details = { analysis, rules, panels, typing };
 if (part !== undefined && part !== '--update' && !Object.hasOwn(details, part)) {
   console.error(`npm run bench -- [--update | ${Object.keys(details).join(' | ')}]`);
   process.exit(2);

@@ -17,10 +17,9 @@ test('the downtime opens its causes, which lead to the canvas and to â€œWhat ifâ
 
   await analysis.unfold();
   const host = analysis.root.getByRole('spinbutton', { name: 'Host' });
-  await host.fill('101');
+  await designer.inspector.enter(host, '101');
   await expect(host).toHaveAccessibleDescription(/\b100\b/);
-  await host.fill('98');
-  await host.blur();
+  await designer.inspector.enter(host, '98');
   await expect(downtime).not.toHaveText(before ?? '');
   await expect(analysis.causes.getByRole('row').nth(1)).toContainText('two masters');
   await designer.undoButton().click();

@@ -51,10 +51,10 @@ test('selecting keeps the view, and typing changes only the name that is meant',
     await page.keyboard.type('Cluster name\n');
     const field = designer.panel('settings').getByRole('textbox', { name: 'Cluster name' });
     await field.clear();
-    await field.pressSequentially('shop-eu');
+    await field.pressSequentially('shop-eu\n');
     await expect(designer.designName).toHaveAttribute('data-stored-name', 'shop');
     await designer.rename('shop-eu');
-    await field.fill('store');
+    await designer.inspector.enter(field, 'store');
     await expect(designer.designName).toHaveAttribute('data-stored-name', 'store');
   });
 });

@@ -137,10 +137,9 @@ test('only the button renumbers typed addresses', async ({ designer, page }) => 
   await expect(renumber).toBeFocused();
   await network.focus();
   await designer.hostsCell('Name of anna').click();
-  await expect(network).toHaveValue('10.42.16.0/24');
+  await expect(network).toHaveAccessibleDescription(/click “Renumber 8 addresses”/);
   expect(await typedHosts(designer)).toEqual(typed);
 
-  await network.fill('10.42.16.0/25');
   await renumber.click();
   await expect(designer.hostsCell('Network 10.42.16.0/25')).toBeFocused();
 });

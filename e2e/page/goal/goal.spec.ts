@@ -91,7 +91,10 @@ test('the keyboard alone answers the questions', async ({ designer }) => {
   await expect(dialog.getByRole('radio', { name: 'AWS' })).toBeFocused();
   await page.keyboard.press('Space');
   await expect(dialog.getByText('Downtime not measured').first()).toBeVisible();
-  await dialog.getByRole('spinbutton', { name: 'How many hosts at most?' }).fill('2');
+  await designer.inspector.enter(
+    dialog.getByRole('spinbutton', { name: 'How many hosts at most?' }),
+    '2',
+  );
   await expect(dialog.getByRole('heading', { name: 'Two hosts are not enough' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
@@ -115,7 +118,10 @@ test('regions ask for the round trip, and those of Azure bring their own', async
   }
   await expect(dialog).toContainText('waits 13 to 21 ms');
   await expectAccessible(designer, 'designs across regions');
-  await dialog.getByRole('spinbutton', { name: 'Round trip between regions' }).fill('30');
+  await designer.inspector.enter(
+    dialog.getByRole('spinbutton', { name: 'Round trip between regions' }),
+    '30',
+  );
   await expect(dialog).toContainText('waits 30 ms');
 });
 

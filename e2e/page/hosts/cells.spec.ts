@@ -12,7 +12,9 @@ test('cells are typed over, pasted into and undone, and a wrong one says why', a
   await designer.openPanel('hosts');
   const address = designer.hostsCell('Address of master-1');
   await address.click();
-  await keyboard.type('10.0.0.300\n');
+  // A typed wrong address is refused, but a pasted block arrives whole.
+  await page.evaluate(() => navigator.clipboard.writeText('10.0.0.300\n10.0.0.22\n'));
+  await keyboard.press('Control+v');
   await expect(address).toHaveAccessibleDescription(/10\.0\.0\.300.*not an IP address/);
   await expectAccessible(designer, 'a wrong value', '[data-panel=hosts]');
   await designer.openPanel('problems');

@@ -46,8 +46,9 @@ test('a pasted drawing opens with its notes, and its reading is corrected by key
   await expect(imports.readAs('Some store')).toHaveValue('etcd');
   await expect(imports.summary).toHaveText(componentSummary({ ...counts, etcd: 1 }));
   await imports.root
-    .getByRole('spinbutton', namedBy('import:countOf', { name: 'Some store' }))
+    .getByRole('textbox', namedBy('import:countOf', { name: 'Some store' }))
     .fill('3');
+  await page.keyboard.press('Enter');
   await expect(imports.summary).toHaveText(componentSummary({ ...counts, etcd: 3 }));
   await imports.readAs('Building B').selectOption('zone');
   await expect(zoneOf('master2')).toHaveValue('bb');

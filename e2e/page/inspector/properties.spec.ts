@@ -10,23 +10,17 @@ test.beforeEach(async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
 });
 
-test('an invalid address is marked while typing, and reported by the rules', async ({
-  unopened: designer,
-}) => {
+test('an invalid address is refused, and a host can have two', async ({ unopened: designer }) => {
   const { canvas, inspector } = designer;
   await canvas.select(canvas.shape('host', 'master-1'));
   await expect(inspector.title).toHaveText('master-1');
   const addresses = inspector.text('host.addresses');
-  await addresses.fill('10.0.0.999');
-  // The field says it at once, and the rule in its own words as soon as the check has ended.
+  await inspector.enter(addresses, '10.0.0.999');
   await expect(addresses).toHaveAccessibleDescription(/10\.0\.0\.999.* is not an IP address/);
   await expect(addresses).toHaveAttribute('aria-invalid', 'true');
-  await designer.openPanel('problems');
-  await expect(designer.problems.of('network/ip-invalid')).toHaveCount(1);
+  await expect(designer.undoButton()).toBeDisabled();
 
-  await canvas.select(canvas.shape('host', 'master-1'));
-  await addresses.fill('');
-  await addresses.pressSequentially('10.0.0.21, 2001:db8::11');
+  await inspector.enter(addresses, '10.0.0.21, 2001:db8::11');
   await expect(addresses).not.toHaveAttribute('aria-invalid', 'true');
   const host = (await designer.topology()).hosts.find(({ name }) => name === 'master-1');
   expect(host?.addresses).toEqual(['10.0.0.21', '2001:db8::11']);
@@ -40,12 +34,11 @@ test('an invalid port is refused, equal priorities are reported, and a VIP has i
   const before = await designer.saveFile();
   await inspector.open('listening');
   const port = inspector.number('load-balancer.port');
-  await port.fill('70000');
+  await inspector.enter(port, '70000');
   await expect(port).toHaveAccessibleDescription(/65535/);
   await expect(port).toHaveAttribute('aria-invalid', 'true');
-  await port.fill('http');
-  await expect(port).toHaveAccessibleDescription(partOfLabel('inspector:notANumber'));
-  await port.blur();
+  await inspector.enter(port, 'http');
+  await expect(port).toHaveAccessibleDescription(/^Enter a number\./);
   expect(await designer.saveFile()).toEqual(before);
 
   await inspector.enter(port, '8443');
@@ -70,9 +63,9 @@ test('an invalid port is refused, equal priorities are reported, and a VIP has i
   await inspector.open('advanced');
   await inspector.enter(inspector.number('vip.virtualRouterId'), '52');
   const address = inspector.text('vip.address');
-  await address.fill('10.0.0');
+  await inspector.enter(address, '10.0.0');
   await expect(address).toHaveAccessibleDescription(/10\.0\.0\b/);
-  await address.fill('10.0.0.50');
+  await inspector.enter(address, '10.0.0.50');
   await inspector.toggle('vip.unicast').click();
 
   const { components, endpoints } = await designer.topology();
@@ -125,11 +118,8 @@ test('properties of the design: name, profile, networks', async ({ unopened: des
   await inspector.choose('cluster.environment', { value: 'aws' });
   const pods = inspector.text('cluster.podSubnets');
   await pods.pressSequentially('10.300.0.0/16,');
-  await expect(pods).toHaveAccessibleDescription(
-    partOfLabel('inspector:notACidr', { value: '10.300.0.0/16' }),
-  );
-  await page.keyboard.press('Backspace');
-  await pods.fill('');
+  await expect(pods).toHaveAccessibleDescription(/10\.300\.0\.0\/16 is not a network/);
+  await pods.press('Escape');
   await pods.pressSequentially('10.96.0.0/12 ');
   await designer.openPanel('hosts');
   await inspector.enter(
@@ -214,16 +204,21 @@ test('flags, feature gates and versions of the control plane are set and checked
   await expect(inspector.text('cluster.featureGates')).toHaveAccessibleDescription(
     /RootlessControlPlane=true/,
   );
-  await page.keyboard.press('Backspace');
-  await inspector.text('cluster.featureGates').fill('');
+  await page.keyboard.press('Escape');
   await inspector.text('cluster.featureGates').pressSequentially('Some=false ');
   const manager = inspector.root.getByRole(
     'group',
     namedBy(propertyLabels('cluster', ['controllerManagerOptions'])),
   );
   await manager.getByRole('button', namedBy('inspector:addOption')).click();
-  await manager.getByRole('textbox', namedBy('inspector:fields.optionName')).fill('--leader-elect');
-  await manager.getByRole('textbox', namedBy('inspector:fields.optionValue')).fill('false');
+  await inspector.enter(
+    manager.getByRole('textbox', namedBy('inspector:fields.optionName')),
+    '--leader-elect',
+  );
+  await inspector.enter(
+    manager.getByRole('textbox', namedBy('inspector:fields.optionValue')),
+    'false',
+  );
   await designer.openPanel('problems');
   await expect(problems.of('control-plane/leader-elect-off')).toHaveCount(1);
 
@@ -251,14 +246,14 @@ test('only operational settings of an etcd cluster are set, checked and exported
     .getByRole('switch', namedBy(propertyLabels('etcd-cluster', ['certificateRenewal'])))
     .click();
   await inspector.root.getByRole('button', namedBy('inspector:addOption')).click();
-  await inspector.text('fields.optionName').fill('--listen-client-urls');
-  await inspector.text('fields.optionValue').fill('https://etcd.example.internal:2379');
+  await inspector.enter(inspector.text('fields.optionName'), '--listen-client-urls');
+  await inspector.enter(inspector.text('fields.optionValue'), 'https://etcd.example.internal:2379');
   await expect(inspector.root).toContainText(reportedBy(listenDns));
   await designer.openPanel('problems');
   await expect(problems.of('etcd/listen-dns')).toHaveCount(1);
   await canvas.select(canvas.shape('etcd-cluster', 'etcd-cluster'));
   await inspector.open('operations');
-  await inspector.text('fields.optionValue').fill('https://0.0.0.0:2379');
+  await inspector.enter(inspector.text('fields.optionValue'), 'https://0.0.0.0:2379');
   await designer.openPanel('problems');
   await expect(problems.of('etcd/listen-dns')).toHaveCount(0);
   const { etcdClusters } = await designer.topology();

@@ -254,3 +254,32 @@ test('a narrow page says that an edit has not reached the file', async ({ copy, 
   await designer.rename('waiting');
   await expect(designer.toast(file)).toContainText('wait in this browser');
 });
+
+test('a draft outlasts a change of the file, and the browser asks before it leaves the file old', async ({
+  copy,
+  page,
+}) => {
+  copy.write(`${copy.read()}notes: [{ id: n1, 'on': host-master-2, text: "one\\ntwo" }]\n`);
+  const designer = await open(copy, page);
+  const { canvas, inspector } = designer;
+  await canvas.select(canvas.shape('host', 'master-2'));
+  const note = inspector.root.locator('textarea');
+  await note.fill('first\nsecond');
+  await expect(designer.undoButton()).toBeDisabled();
+  await note.press('Escape');
+  await expect.poll(copy.read).toContain('second');
+
+  const name = inspector.text('host.name');
+  await name.fill('mine');
+  copy.replace('name: zone-b', 'name: muc');
+  await expect(designer.toast(`Another program changed ${file}`)).toBeVisible();
+  await name.press('Enter');
+  await expect.poll(copy.read).toMatch(/name: muc[^]*name: mine/);
+
+  await expect(state(designer, 'saved')).toBeVisible();
+  await name.fill('closing');
+  const asked = page.waitForEvent('dialog');
+  await page.close({ runBeforeUnload: true });
+  await (await asked).dismiss();
+  await expect.poll(copy.read).toContain('name: closing');
+});

@@ -77,7 +77,7 @@ export class InspectorDriver {
     if ((await section.getAttribute('aria-expanded')) === 'false') await section.click();
   }
 
-  /** Replaces the text of a field and leaves it. */
+  /** Replaces the text of a field and leaves it, which commits the text. `fill` alone edits nothing. */
   async enter(field: Locator, value: string): Promise<void> {
     await field.fill(value);
     await field.blur();

@@ -29,22 +29,8 @@ export interface Travel {
 }
 
 /**
- * Returns the document that the label of an edit refers to: `before`, or if the edit is merged into
- * the last step, the document before that step.
- */
-export function designBeforeUndoStep(
-  history: History,
-  before: Topology,
-  mergeKey?: string,
-): Topology {
-  const last = history.past.at(-1);
-  const joins = mergeKey !== undefined && mergeKey === history.mergeKey;
-  return joins && last !== undefined ? last.topology : before;
-}
-
-/**
- * Records an edit of `before`. Consecutive edits with the same `mergeKey` (typing in one field, one
- * drag) become one step, with the label of the last edit. Undo, redo or another edit in between
+ * Records an edit of `before`. Consecutive edits with the same `mergeKey`, such as those of another
+ * tab, become one step, with the label of the last edit. Undo, redo or another edit in between
  * starts a new step. The redo steps are dropped.
  */
 export function recordEdit(

@@ -37,7 +37,7 @@ describe('createDocumentStore', () => {
       dispatch({ type: 'rename', id, name }, { mergeKey: 'name' });
     }
     expect(store.getState().history.past).toHaveLength(2);
-    expect(store.getState().undo()).toMatchObject({ data: { before: 'a', name: 'bcd' } });
+    expect(store.getState().undo()).toMatchObject({ data: { name: 'bcd' } });
     expect(store.getState().topology.hosts[0]?.name).toBe('a');
   });
 

@@ -4,18 +4,19 @@ import { afterEach, expect, it, vi, type Mock } from 'vitest';
 import { ConfirmDialog } from './confirm-dialog.tsx';
 import { Dialog } from './dialog.tsx';
 import { press, mount, type Mounted } from './testing/mount.ts';
+import { KEEPS_ESCAPE } from './editing-target.ts';
 import { TextField } from './text-field.tsx';
 import { TooltipProvider } from './tooltip.tsx';
 
 let page: Mounted;
 afterEach(() => page.unmount());
 
-function mountDialog(onCancel?: () => void): Mock<() => void> {
+function mountDialog(keepsEscape = false): Mock<() => void> {
   const onClose = vi.fn<() => void>();
   page = mount(
     <TooltipProvider>
       <Dialog onClose={onClose} title="Rename" description="In the whole design">
-        <TextField label="Name" value="" onChange={() => {}} onCancel={onCancel} />
+        <TextField label="Name" value="" onChange={() => {}} {...(keepsEscape && KEEPS_ESCAPE)} />
       </Dialog>
     </TooltipProvider>,
   );
@@ -62,10 +63,8 @@ it('hands the focus on to a dialog that takes its place, and back at the end', a
 });
 
 it('leaves Escape to a field that has a use for it', () => {
-  const onCancel = vi.fn<() => void>();
-  const onClose = mountDialog(onCancel);
+  const onClose = mountDialog(true);
   press(page.get('input'), 'Escape');
-  expect(onCancel).toHaveBeenCalledOnce();
   expect(onClose).not.toHaveBeenCalled();
 });
 

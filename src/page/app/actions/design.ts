@@ -19,7 +19,6 @@ import type { ActionRows } from '../../platform/react/actions.tsx';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import { now, type ShownComparison } from '../../store/comparison.ts';
 import { comparisonIn } from '../../store/mode.ts';
-import { commitFocusedField } from '../../ui/editing-target.ts';
 import type { Services } from '../services.ts';
 import { opensDialog } from './action-helpers.ts';
 import { downloadDesignFile } from '../../platform/export/download-design.ts';
@@ -53,10 +52,8 @@ export const designActions = ({ disk }: Services) =>
       icon: Save,
       shortcuts: ['Mod+S'],
       worksInText: true,
-      run: ({ document, session }) => {
-        commitFocusedField();
-        return disk?.save() ?? downloadDesignFile(document.getState().topology, session);
-      },
+      run: ({ document, session }) =>
+        disk?.save() ?? downloadDesignFile(document.getState().topology, session),
     },
     'show-starters': { icon: LayoutTemplate, run: opensDialog('starters') },
     'find-design': {

@@ -39,7 +39,6 @@ export const texts = {
     title: 'Assumptions',
     program: { en: 'Program', as: 'on a host' },
     figure: '{name} {percent}%',
-    outOfRange: 'Enter a number from 0 to 100.',
     independent: 'Failures are independent.',
     own: '{count} {count|element has its|elements have their} own availability in the inspector.',
     sources: 'Sources',

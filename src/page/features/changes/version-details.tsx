@@ -2,11 +2,11 @@ import { ChevronRight, Download, Trash2 } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { fileSlug } from '../../../format/slug.ts';
 import { saveFile } from '../../platform/browser/files.ts';
+import { DraftField, nameNeeded } from '../../platform/react/draft-field.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import type { StoredVersion } from '../../platform/storage/version-storage.ts';
 import { Button } from '../../ui/button.tsx';
 import { Failure } from '../../ui/failure.tsx';
-import { TextField } from '../../ui/text-field.tsx';
 import styles from './changes.module.css';
 import { texts } from './texts.ts';
 import { longest, type Versions } from './use-versions.ts';
@@ -78,35 +78,33 @@ function takeFocus(button: HTMLButtonElement | null): void {
   button?.focus();
 }
 
-/** Name and note, saved when the field loses the focus. */
+/** The name and the note of a saved version. */
 function NameAndNoteFields(props: {
   version: StoredVersion;
   onChange: Versions['describe'];
 }): ReactNode {
   const t = useTexts(texts);
   const { version, onChange } = props;
-  const [name, setName] = useState(version.name);
-  const [note, setNote] = useState(version.note);
-  const commit = (): void => {
-    const words = { name: name.trim() === '' ? version.name : name.trim(), note: note.trim() };
-    setName(words.name);
-    if (words.name !== version.name || words.note !== version.note) onChange(version, words);
+  // Holds the committed words, because `version` follows only after the storage has them.
+  const [words, setWords] = useState({ name: version.name, note: version.note });
+  const write = (next: typeof words): undefined => {
+    setWords(next);
+    if (next.name !== words.name || next.note !== words.note) onChange(version, next);
   };
   return (
     <>
-      <TextField
+      <DraftField
         label={t('version.name')}
-        value={name}
+        value={words.name}
         maxLength={longest.name}
-        onChange={setName}
-        onCommit={commit}
+        write={(name) => (name === '' ? nameNeeded : write({ ...words, name }))}
       />
-      <TextField
+      <DraftField
         label={t('version.note')}
         rows={2}
-        value={note}
-        onChange={(text) => setNote(text.slice(0, longest.note))}
-        onCommit={commit}
+        value={words.note}
+        maxLength={longest.note}
+        write={(note) => write({ ...words, note })}
       />
     </>
   );

@@ -4,9 +4,10 @@ import { translateLabel } from '../../../design/model/properties/registry.ts';
 import { installerIds } from '../../../design/model/schema/cluster.ts';
 import { useLanguage } from '../../platform/react/workspace.tsx';
 import { mostGoalHosts } from '../../../verdict/goal/goal.ts';
+import { numberNeeded } from '../../platform/react/typed-number.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { ChoiceChips } from '../../ui/chips.tsx';
-import { NumberField } from '../../ui/number-field.tsx';
+import { NumberField } from '../../platform/react/number-field.tsx';
 import styles from './goal.module.css';
 import { GoalQuestion, type QuestionProps } from './question.tsx';
 import { RoundTripTimeField } from './round-trip.tsx';
@@ -46,10 +47,10 @@ export function AdvancedGoalQuestions({ goal, onChange }: QuestionProps): ReactE
         label={t('limits.nodes')}
         value={nodes}
         min={1}
-        max={5000}
-        notANumber={t('notANumber')}
-        onChange={(next) =>
-          next !== null && onChange({ ...goal, nodes: clampBetween(Math.round(next), 1, 1e6) })
+        max={1_000_000}
+        isBounded
+        write={(next) =>
+          next === null ? numberNeeded : onChange({ ...goal, nodes: Math.round(next) })
         }
       />
       {zones.length > 1 && (
@@ -64,9 +65,9 @@ export function AdvancedGoalQuestions({ goal, onChange }: QuestionProps): ReactE
               placeholder={t('limits.anyRoom')}
               min={0}
               max={mostGoalHosts}
-              notANumber={t('notANumber')}
-              onChange={(next) => {
-                const room = clampBetween(Math.round(next ?? mostGoalHosts), 0, mostGoalHosts);
+              isBounded
+              write={(next) => {
+                const room = Math.round(next ?? mostGoalHosts);
                 onChange({ ...goal, zones: zones.with(at, { ...zone, room }) });
               }}
             />
@@ -76,6 +77,3 @@ export function AdvancedGoalQuestions({ goal, onChange }: QuestionProps): ReactE
     </details>
   );
 }
-
-const clampBetween = (value: number, least: number, most: number): number =>
-  Math.min(most, Math.max(least, value));

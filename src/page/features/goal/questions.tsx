@@ -5,10 +5,11 @@ import { mostGoalHosts, withZoneKind, type Goal } from '../../../verdict/goal/go
 import { cluster } from '../../../design/model/properties/settings.ts';
 import { environments, zoneKinds } from '../../../design/model/topology.ts';
 import { useText } from '../../platform/react/workspace.tsx';
+import { numberNeeded } from '../../platform/react/typed-number.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Chip, Chips, ChoiceChips } from '../../ui/chips.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { NumberField } from '../../ui/number-field.tsx';
+import { NumberField } from '../../platform/react/number-field.tsx';
 import styles from './goal.module.css';
 import { AdvancedGoalQuestions } from './advanced-goal-questions.tsx';
 import { NetworkQuestions } from './network-questions.tsx';
@@ -116,8 +117,8 @@ function HostLimitField(props: { value: number; onChange: (value: number) => voi
           value={value}
           min={1}
           max={mostGoalHosts}
-          notANumber={t('notANumber')}
-          onChange={(next) => next !== null && set(next)}
+          isBounded
+          write={(next) => (next === null ? numberNeeded : set(next))}
         />
         <IconButton
           icon={Plus}

@@ -5,7 +5,7 @@ import { roundTripRange } from '../../../verdict/goal/round-trips.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { Menu, MenuEntries } from '../../ui/menu.tsx';
-import { NumberField } from '../../ui/number-field.tsx';
+import { NumberField } from '../../platform/react/number-field.tsx';
 import styles from './goal.module.css';
 import { useZoneNouns, type QuestionProps } from './question.tsx';
 import { texts } from './texts.ts';
@@ -23,16 +23,11 @@ export function RoundTripTimeField({ goal, onChange }: QuestionProps): ReactElem
       value={goal.roundTrip ?? null}
       placeholder={range === undefined ? t('limits.unknown') : [...new Set(range)].join('–')}
       min={0}
-      max={1000}
+      max={60_000}
       unit="ms"
       step={0.1}
-      notANumber={t('notANumber')}
-      onChange={(next) =>
-        onChange({
-          ...goal,
-          roundTrip: next === null ? undefined : Math.min(60_000, Math.max(0, next)),
-        })
-      }
+      isBounded
+      write={(next) => onChange({ ...goal, roundTrip: next ?? undefined })}
     />
   );
 }

@@ -31,7 +31,6 @@ export const texts = {
     fewer: 'One host fewer',
     more: 'One host more',
   },
-  notANumber: 'Enter a number.',
   environment: 'Where does it run?',
   network: {
     shared: 'Do the {zones} share a subnet?',

@@ -4,6 +4,8 @@ import type { ImportedShape } from '../../../import/importer.ts';
 import { placeNames, type Correction } from '../../../import/mermaid/corrections.ts';
 import { componentKinds, failureDomainKinds } from '../../../design/model/topology.ts';
 import { useText } from '../../platform/react/workspace.tsx';
+import { message } from '../../../design/model/message.ts';
+import { CountInput } from '../../platform/react/count-input.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Badge, type Tone } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -36,6 +38,9 @@ const tones: Readonly<Record<ImportedShape['confidence'], Tone>> = {
   likely: 'info',
   guess: 'warning',
 };
+
+/** The most components or endpoints that one shape can stand for. */
+const mostOfShape = 64;
 
 type Filter = 'all' | 'doubtful' | 'notes';
 
@@ -145,16 +150,15 @@ function ShapeRow(props: {
           ))}
         </select>
         {isComponentOrEndpoint(readAs) && (
-          <input
-            type="number"
-            min={1}
-            max={64}
-            aria-label={t('countOf', { name })}
+          <CountInput
+            label={t('countOf', { name })}
             value={count}
-            onChange={(event) => {
-              const wanted = event.target.valueAsNumber;
-              if (wanted >= 1 && wanted <= 64) onCorrect({ count: wanted });
-            }}
+            most={mostOfShape}
+            refusal={message(
+              { en: 'Enter a whole number from 1 to {most}.' },
+              { most: mostOfShape },
+            )}
+            write={(wanted) => onCorrect({ count: wanted })}
           />
         )}
         {places && isHostOrComponent(readAs) && (

@@ -2,7 +2,7 @@
 import { act } from 'react';
 import { expect, it } from 'vitest';
 import { topology } from '../../../testing/topology-builder.ts';
-import { click, type as enter } from '../../ui/testing/mount.ts';
+import { click, enter } from '../../ui/testing/mount.ts';
 import { CommonProperties } from './common-properties.tsx';
 import { showInWorkspace, type ShownPart } from '../../app/testing/show-in-workspace.tsx';
 

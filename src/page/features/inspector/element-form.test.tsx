@@ -7,7 +7,7 @@ import type {
   VipEndpoint,
 } from '../../../design/model/topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
-import { click, type as enter } from '../../ui/testing/mount.ts';
+import { click, enter } from '../../ui/testing/mount.ts';
 import { ElementForm } from './element-form.tsx';
 import { showInWorkspace, type ShownPart } from '../../app/testing/show-in-workspace.tsx';
 

@@ -2,7 +2,7 @@
 import { act, useState, type ReactElement } from 'react';
 import { expect, it } from 'vitest';
 import { emptyTopology, type ProgramOption } from '../../../design/model/topology.ts';
-import { click, type as enter, type Mounted } from '../../ui/testing/mount.ts';
+import { click, enter, type Mounted } from '../../ui/testing/mount.ts';
 import { ProgramOptions } from './program-options.tsx';
 import { showInWorkspace } from '../../app/testing/show-in-workspace.tsx';
 
@@ -36,7 +36,7 @@ const findButton = (shown: Mounted, name: string): HTMLElement => {
   return found;
 };
 
-it('stores a new flag once it has a name, and keeps the focus while typing', () => {
+it('stores a new flag once it has a name, and keeps the focus', () => {
   const shown = renderOptions([]);
   click(findButton(shown, 'Add flag'));
   expect(stored).toEqual([]);

@@ -3,6 +3,7 @@ import { useState, type ReactElement } from 'react';
 import { message } from '../../../design/model/message.ts';
 import type { ProgramOption } from '../../../design/model/topology.ts';
 import type { WriteResult } from '../../platform/react/draft.ts';
+import { useRowKeys } from '../../platform/react/use-row-keys.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';
 import { Button } from '../../ui/button.tsx';
@@ -28,9 +29,10 @@ export function ProgramOptions(props: ProgramOptionsProps): ReactElement {
   const { value, write } = props;
   const [adding, setAdding] = useState(false);
   const rows = adding ? [...value, { name: '', value: '' }] : value;
+  const keys = useRowKeys(rows);
   const change = (at: number, next: ProgramOption): WriteResult => {
     // Remove the dashes of flags pasted from a command line.
-    const name = next.name.trim().replace(/^-+/, '');
+    const name = next.name.replace(/^-+/, '');
     if (!/^[a-z][a-z0-9-]*$/.test(name)) return notAName;
     const problem = write(value.toSpliced(at, 1, { ...next, name }));
     if (problem === undefined && at === value.length) setAdding(false);
@@ -45,9 +47,7 @@ export function ProgramOptions(props: ProgramOptionsProps): ReactElement {
       <legend className={styles['label']}>{props.label}</legend>
       {props.hint !== undefined && <p className={styles['fact']}>{props.hint}</p>}
       {rows.map((option, at) => (
-        // Rows have no id, so use the index. A new row keeps it when it is stored.
-        // oxlint-disable-next-line react/no-array-index-key
-        <div key={at} className={styles['row']}>
+        <div key={keys[at]} className={styles['row']}>
           <div className={styles['rowFields']}>
             <TextProperty
               label={t('fields.optionName')}

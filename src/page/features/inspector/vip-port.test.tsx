@@ -8,29 +8,19 @@ import { showInWorkspace } from '../../app/testing/show-in-workspace.tsx';
 import { click } from '../../ui/testing/mount.ts';
 import { useElementsSubject } from './subject.ts';
 
-function TypeButton(props: {
-  vip: Endpoint;
-  typed: readonly (number | undefined)[];
-}): ReactElement {
-  const { write } = useElementsSubject('endpoints', [props.vip]);
-  const type = (): void => {
-    for (const port of props.typed) write('port', port);
-  };
+function TypeButton({ vip, port }: { vip: Endpoint; port: number }): ReactElement {
+  const { write } = useElementsSubject('endpoints', [vip]);
   return (
-    <button type="button" onClick={type}>
+    <button type="button" onClick={() => write('port', port)}>
       Type
     </button>
   );
 }
 
-it.each([
-  [[8, 84, 844, 8443], 8443],
-  [[84, 8, undefined], 6443],
-])('gives the load balancers the port of their VIP in one step: %j', (typed, port) => {
+it('gives the load balancers the port of their VIP in one step', () => {
+  const port = 8443;
   const design = topology().loadBalancers(2).stacked(3).vip('10.0.0.100').build();
-  const page = showInWorkspace(design, () => (
-    <TypeButton vip={design.endpoints[0]!} typed={typed} />
-  ));
+  const page = showInWorkspace(design, () => <TypeButton vip={design.endpoints[0]!} port={port} />);
   click(page.get('button'));
   expect(indexTopology(page.now()).loadBalancers).toMatchObject([{ port }, { port }]);
   expect(page.document.getState().history.past).toHaveLength(1);

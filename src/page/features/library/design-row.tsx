@@ -4,12 +4,12 @@ import { fileSlug } from '../../../format/slug.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { saveFile } from '../../platform/browser/files.ts';
 import { DesignPicture } from '../../platform/react/design-picture.tsx';
+import { DraftField, nameNeeded } from '../../platform/react/draft-field.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useDateTimeFormat } from '../../platform/react/use-date-time-format.ts';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
-import { TextField } from '../../ui/text-field.tsx';
 import styles from './library.module.css';
 import { texts } from './texts.ts';
 import type { ListedDesign } from '../../platform/storage/listed-design.ts';
@@ -52,13 +52,7 @@ export function DesignRow(props: DesignRowProps): ReactElement {
       </span>
       <div className={styles['head']}>
         {renaming ? (
-          <RenameField
-            name={name}
-            onDone={(next) => {
-              setRenaming(false);
-              if (next !== null) props.onRename(next);
-            }}
-          />
+          <RenameField name={name} onRename={props.onRename} onEnd={() => setRenaming(false)} />
         ) : topology === null || trashedAt !== undefined ? (
           <b className={styles['name']}>{name}</b>
         ) : (
@@ -165,28 +159,27 @@ function DesignRowButtons(props: DesignRowProps & { onStartRename: () => void })
   );
 }
 
-function RenameField(props: { name: string; onDone: (name: string | null) => void }): ReactElement {
+function RenameField(props: {
+  name: string;
+  onRename: (name: string) => void;
+  onEnd: () => void;
+}): ReactElement {
   const t = useTexts(texts);
-  const [name, setName] = useState(props.name);
   const input = useRef<HTMLInputElement>(null);
-  const done = useRef(false);
   useEffect(() => input.current?.select(), []);
-  const finish = (next: string | null): void => {
-    // Runs only once. Removing the focused field triggers `blur`, which would commit a second time.
-    if (done.current) return;
-    done.current = true;
-    props.onDone(next === null || next.trim() === '' || next === props.name ? null : next.trim());
-  };
   return (
-    <TextField
+    <DraftField
       label={t('name')}
       layout="bare"
       inputRef={input}
-      value={name}
+      value={props.name}
       maxLength={512}
-      onChange={setName}
-      onCommit={() => finish(name)}
-      onCancel={() => finish(null)}
+      write={(name) => {
+        if (name === '') return nameNeeded;
+        if (name !== props.name) props.onRename(name);
+        return undefined;
+      }}
+      onEnd={props.onEnd}
     />
   );
 }

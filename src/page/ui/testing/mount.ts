@@ -63,3 +63,9 @@ export function type(target: Element, text: string): void {
     target.dispatchEvent(new Event('input', { bubbles: true }));
   });
 }
+
+/** Types a text into a one-line field, and commits it with Enter. */
+export function enter(target: Element, text: string): void {
+  type(target, text);
+  press(target, 'Enter');
+}

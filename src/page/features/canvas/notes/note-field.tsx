@@ -1,13 +1,6 @@
-import {
-  useId,
-  useLayoutEffect,
-  useRef,
-  useState,
-  type KeyboardEvent,
-  type ReactElement,
-} from 'react';
+import { useId, useLayoutEffect, useRef, type KeyboardEvent, type ReactElement } from 'react';
+import { useTextDraft, type WriteResult } from '../../../platform/react/draft.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
-import { KEEPS_ESCAPE } from '../../../ui/editing-target.ts';
 import styles from './notes.module.css';
 import { texts } from './texts.ts';
 import { isComposing } from '../../../ui/key-press.ts';
@@ -17,42 +10,38 @@ interface NoteFieldProps {
   readonly text: string;
   readonly width: number;
   readonly longest: number;
-  /** Called to save the text. Returns false to keep the field open. `byKey` is false on blur. */
-  readonly onEnd: (text: string, byKey: boolean) => boolean;
+  readonly write: (text: string) => WriteResult;
+  /** Closes the field. `byKey` is false if the user has left the field. */
+  readonly onEnd: (byKey: boolean) => void;
 }
 
 /**
  * The text area for editing a note. Enter, Escape and blur all save the text, which can be undone.
  */
-export function NoteField({ label, text, width, longest, onEnd }: NoteFieldProps): ReactElement {
+export function NoteField(props: NoteFieldProps): ReactElement {
+  const { label, text, width, longest, write, onEnd } = props;
   const t = useTexts(texts);
-  const [written, setWritten] = useState(text);
+  const draft = useTextDraft({ label, stored: text, write, onEnd });
+  const written = draft.inputProps.value;
   const keys = useId();
   const field = useRef<HTMLTextAreaElement>(null);
-  // Prevents a second save from the blur event that fires when the field is unmounted.
-  const hasEnded = useRef(false);
   useLayoutEffect(() => {
     field.current?.focus({ preventScroll: true });
     field.current?.setSelectionRange(longest, longest);
   }, [longest]);
 
-  const finishEditing = (byKey: boolean): void => {
-    if (hasEnded.current) return;
-    hasEnded.current = true;
-    hasEnded.current = onEnd(written, byKey);
-  };
   const handleKey = (event: KeyboardEvent): void => {
     // Keys with Ctrl or Cmd go on to the page's shortcuts, such as Ctrl+S.
     if (!event.ctrlKey && !event.metaKey) event.stopPropagation();
-    if (isComposing(event.nativeEvent)) return;
-    if (event.key !== 'Escape' && (event.key !== 'Enter' || event.shiftKey)) return;
+    if (event.key !== 'Enter' || event.shiftKey || isComposing(event.nativeEvent))
+      return draft.inputProps.onKeyDown(event);
     event.preventDefault();
-    finishEditing(true);
+    draft.finish(true);
   };
   return (
     <div className={styles['field']} style={{ width }} data-text={`${written} `}>
       <textarea
-        {...KEEPS_ESCAPE}
+        {...draft.inputProps}
         ref={field}
         rows={1}
         aria-label={label}
@@ -60,8 +49,6 @@ export function NoteField({ label, text, width, longest, onEnd }: NoteFieldProps
         placeholder={t('placeholder')}
         enterKeyHint="done"
         maxLength={longest}
-        value={written}
-        onChange={(event) => setWritten(event.target.value)}
         onKeyDown={handleKey}
         // Shows the browser's context menu, which has Paste, instead of the canvas menu.
         onContextMenu={(event) => event.stopPropagation()}
@@ -69,7 +56,7 @@ export function NoteField({ label, text, width, longest, onEnd }: NoteFieldProps
         onBlur={() => {
           // An empty note stays open when the window loses the focus, so that the user can copy
           // text from another window.
-          if (document.hasFocus() || written !== '') finishEditing(false);
+          if (document.hasFocus() || written !== '') draft.finish(false);
         }}
       />
       <span id={keys} hidden>

@@ -1,7 +1,8 @@
 import type { NodeProps } from '@xyflow/react';
 import { Minus, Plus } from 'lucide-react';
-import { useCallback, useState, type ReactElement } from 'react';
+import { useCallback, useRef, type ReactElement } from 'react';
 import { kindFamilyOf, kindIcons } from '../../../platform/react/kind-icon.tsx';
+import { CountInput } from '../../../platform/react/count-input.tsx';
 import { useEdit } from '../../../platform/react/edit.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import { useDocument, useSession, useWorkspace } from '../../../platform/react/workspace.tsx';
@@ -12,7 +13,6 @@ import { texts } from '../texts.ts';
 import { ShapeBadges } from './shape-badges.tsx';
 import { useShapeDataAttributes } from './shape-parts.tsx';
 import styles from './shapes.module.css';
-import { isComposing } from '../../../ui/key-press.ts';
 import { loadCounterPlanner, useReturningHosts, type CounterPlan } from './use-counter.ts';
 
 /**
@@ -59,8 +59,11 @@ export function StackShape({ id, data, selected }: NodeProps<StackNode>): ReactE
 function WorkerCounter({ hosts }: { hosts: readonly string[] }): ReactElement {
   const t = useTexts(texts);
   const edit = useEdit();
-  const { document, session } = useWorkspace();
-  const [typed, setTyped] = useState<string | null>(null);
+  const { document } = useWorkspace();
+  const counter = useRef<HTMLSpanElement>(null);
+  /** Loaded when the field gets the focus, so that a commit before Ctrl+S edits at once. */
+  const planner = useRef<Awaited<ReturnType<typeof loadCounterPlanner>>>(undefined);
+  const most = hosts.length + mostAdded;
   const name = t('stack.worker', { count: hosts.length });
   const grow = useCallback<CounterPlan>(
     (edits, index) => edits.planWorkerCount(index, hosts, hosts.length + 1),
@@ -68,20 +71,11 @@ function WorkerCounter({ hosts }: { hosts: readonly string[] }): ReactElement {
   );
   const { names, setPointed } = useReturningHosts(grow);
   const setCount = async (count: number): Promise<void> => {
-    const most = hosts.length + mostAdded;
-    if (!Number.isInteger(count) || count < 1 || count > most) {
-      session.getState().notify('warning', verbatim(t('stack.tooMany', { most })));
-      return;
-    }
-    const plan = await loadCounterPlanner();
+    const plan = planner.current ?? (await loadCounterPlanner());
     const planned = plan(document.getState(), (edits, index) =>
       edits.planWorkerCount(index, hosts, count),
     );
     if (planned !== undefined) edit(planned.command);
-  };
-  const commit = (): void => {
-    if (typed !== null && typed.trim() !== '') void setCount(Number(typed.normalize('NFKC')));
-    setTyped(null);
   };
   const button = (how: 'oneMore' | 'oneLess', Icon: typeof Plus, step: number): ReactElement => (
     <button
@@ -98,6 +92,7 @@ function WorkerCounter({ hosts }: { hosts: readonly string[] }): ReactElement {
   );
   return (
     <span
+      ref={counter}
       role="presentation"
       className={cx(styles['workerCounter'], 'nodrag nopan')}
       // Keeps events inside the counter. A click would otherwise open the host list, and React Flow
@@ -106,21 +101,20 @@ function WorkerCounter({ hosts }: { hosts: readonly string[] }): ReactElement {
       onKeyDown={(event) => !event.ctrlKey && !event.metaKey && event.stopPropagation()}
     >
       {button('oneLess', Minus, -1)}
-      <input
-        aria-label={t('stack.number')}
-        title={t('stack.number')}
-        inputMode="numeric"
-        value={typed ?? hosts.length}
-        onChange={({ target }) => setTyped(target.value)}
-        onFocus={({ target }) => target.select()}
-        onBlur={commit}
-        onKeyDown={({ key, currentTarget, nativeEvent }) => {
-          if (isComposing(nativeEvent)) return;
-          // Enter moves the focus to the card. The blur applies the number, and Ctrl+Z then undoes
-          // that edit instead of the typing.
-          if (key === 'Enter') currentTarget.closest<HTMLElement>('.react-flow__node')?.focus();
-          if (key === 'Escape') setTyped(null);
-        }}
+      <CountInput
+        label={t('stack.number')}
+        value={hosts.length}
+        most={most}
+        refusal={verbatim(t('stack.tooMany', { most }))}
+        write={(count) => void setCount(count)}
+        // A failure is ignored here, because `setCount` tries again.
+        onFocus={() =>
+          void loadCounterPlanner().then(
+            (plan) => (planner.current = plan),
+            () => undefined,
+          )
+        }
+        onKeyEnd={() => counter.current?.closest<HTMLElement>('.react-flow__node')?.focus()}
       />
       {button('oneMore', Plus, 1)}
     </span>

@@ -6,17 +6,21 @@ import {
   type KeyboardEvent,
   type ReactElement,
 } from 'react';
-import { cx } from './cx.ts';
-import fieldStyles from './field.module.css';
-import { Field, type FieldText } from './field.tsx';
+import { verbatim } from '../../../design/model/message.ts';
+import { cx } from '../../ui/cx.ts';
+import fieldStyles from '../../ui/field.module.css';
+import { Field, type FieldText } from '../../ui/field.tsx';
+import { isComposing } from '../../ui/key-press.ts';
+import { useTextDraft, type WriteResult } from './draft.ts';
 import styles from './tag-list-field.module.css';
-import { isComposing } from './key-press.ts';
+import { useSessionCommands, useText } from './workspace.tsx';
 
 export interface TagListFieldProps extends FieldText {
   values: readonly string[];
-  onChange: (values: string[]) => void;
-  /** Returns the error of a value, or undefined if it is valid. */
-  errorOf?: ((value: string, index: number) => string | undefined) | undefined;
+  /** Gets the whole new list, and those of its values that the user has just typed. */
+  write: (values: readonly string[], typed: readonly string[]) => WriteResult;
+  /** Returns the error of a value, or undefined if it is valid. A typed value with one is refused. */
+  errorOf: (value: string) => string | undefined;
   /** Returns a short note, shown in a lighter colour after a value. */
   noteOf?: ((value: string) => string | undefined) | undefined;
   /** Accessible name of the button that removes a value. */
@@ -34,7 +38,8 @@ function splitValues(text: string): string[] {
 
 /**
  * A field for a list of short texts without spaces, such as addresses. Enter, comma, space, paste
- * and leaving the field add the typed text. Backspace in the empty field edits the last value.
+ * and leaving the field add the typed text. Backspace in the empty field edits the last value,
+ * which stays in the design until the commit.
  */
 export function TagListField({
   label,
@@ -42,8 +47,8 @@ export function TagListField({
   hint,
   error,
   layout,
-  values,
-  onChange,
+  values: stored,
+  write,
   errorOf,
   noteOf,
   removeLabel,
@@ -52,39 +57,59 @@ export function TagListField({
   disabled = false,
   testId,
 }: TagListFieldProps): ReactElement {
-  const [draft, setDraft] = useState('');
+  const { say } = useText();
+  const { notify } = useSessionCommands();
   const input = useRef<HTMLInputElement>(null);
-  const errors = values.map((value, index) => errorOf?.(value, index));
-  const itemErrors = [...new Set(errors.filter((text) => text !== undefined))].join('\n');
+  /** The stored value that Backspace has turned into the draft. */
+  const [edited, setEdited] = useState<string>();
+  const draft = useTextDraft({
+    label,
+    stored: '',
+    write: (written): WriteResult => {
+      const typed = splitValues(written);
+      const wrong = typed.map((each) => errorOf(each)).find(Boolean);
+      if (wrong !== undefined) return verbatim(wrong);
+      const isSame = typed.length === 0 && values.length === stored.length;
+      return isSame ? undefined : write([...values, ...typed], typed);
+    },
+  });
+  const text = draft.typed ?? '';
+  const editedAt =
+    draft.typed === undefined || edited === undefined ? -1 : stored.lastIndexOf(edited);
+  const values = stored.filter((_, at) => at !== editedAt);
+  const errors = values.map((value) => errorOf(value));
+  const itemErrors = [...new Set(errors.filter((each) => each !== undefined))].join('\n');
 
-  const add = (text: string): void => {
-    const parts = splitValues(text);
-    setDraft('');
-    if (parts.length > 0) onChange([...values, ...parts]);
-  };
-  const removeAt = (index: number): void => {
-    onChange(values.filter((_value, at) => at !== index));
+  const remove = (value: string): void => {
+    const refusal = write(stored.toSpliced(stored.indexOf(value), 1), []);
+    if (refusal !== undefined) notify('warning', refusal);
     input.current?.focus();
   };
-  const handleKeyDown = (event: KeyboardEvent): void => {
-    if (isComposing(event.nativeEvent)) return;
-    const separates = [',', ' ', ';', '，', '；', '、'].includes(event.key);
-    if (separates || (event.key === 'Enter' && draft !== '')) {
-      event.preventDefault();
-      add(draft);
-    }
-    const last = values.at(-1);
-    if (event.key === 'Backspace' && draft === '' && last !== undefined) {
-      event.preventDefault();
-      setDraft(last);
-      onChange(values.slice(0, -1));
-    }
+  const change = (next: string, target: HTMLInputElement): void => {
+    if (draft.typed === undefined) setEdited(undefined);
+    draft.change(next, target);
   };
-  const paste = (event: ClipboardEvent): void => {
-    const text = event.clipboardData.getData('text');
-    if (splitValues(text).length < 2) return;
+  const handleKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
+    if (isComposing(event.nativeEvent)) return;
+    const last = values.at(-1);
+    if ([',', ' ', ';', '，', '；', '、'].includes(event.key)) {
+      event.preventDefault();
+      draft.commit();
+    } else if (event.key === 'Backspace' && text === '' && last !== undefined) {
+      event.preventDefault();
+      if (!draft.commit()) return;
+      setEdited(last);
+      draft.change(last, event.currentTarget);
+    } else draft.inputProps.onKeyDown(event);
+  };
+  const paste = (event: ClipboardEvent<HTMLInputElement>): void => {
+    const pasted = splitValues(event.clipboardData.getData('text'));
+    if (pasted.length < 2) return;
     event.preventDefault();
-    add(`${draft}${text}`);
+    const { selectionStart, selectionEnd } = event.currentTarget;
+    const next = `${text.slice(0, selectionStart ?? 0)}${pasted.join(' ')}${text.slice(selectionEnd ?? 0)}`;
+    change(next, event.currentTarget);
+    draft.commit();
   };
 
   return (
@@ -92,7 +117,7 @@ export function TagListField({
       label={label}
       labelNote={labelNote}
       hint={hint}
-      error={error ?? itemErrors}
+      error={draft.problem ? say(draft.problem) : (error ?? itemErrors)}
       layout={layout}
     >
       {(control) => (
@@ -128,7 +153,7 @@ export function TagListField({
                   className={styles['remove']}
                   aria-label={removeLabel(value)}
                   disabled={disabled}
-                  onClick={() => removeAt(index)}
+                  onClick={() => remove(value)}
                 >
                   <X size={12} aria-hidden />
                 </button>
@@ -137,20 +162,19 @@ export function TagListField({
           </ul>
           <input
             {...control}
+            {...draft.inputProps}
             ref={input}
             type="text"
             className={cx(styles['input'], mono && styles['mono'])}
-            value={draft}
             placeholder={values.length === 0 ? placeholder : undefined}
             disabled={disabled}
             spellCheck={false}
             autoCapitalize="off"
             autoComplete="off"
             data-testid={testId}
-            onChange={(event) => setDraft(event.target.value)}
+            onChange={({ target }) => change(target.value, target)}
             onKeyDown={handleKeyDown}
             onPaste={paste}
-            onBlur={() => add(draft)}
           />
         </div>
       )}
