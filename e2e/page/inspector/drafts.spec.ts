@@ -123,12 +123,17 @@ test('a press on a shape, the canvas, a tab or a button commits first', async ({
 }) => {
   const { canvas } = designer;
   const name = nameField(designer);
+  const clickEmptyCanvas = async (): Promise<void> => {
+    const { x = 0, y = 0, width = 0, height = 0 } = (await canvas.root.boundingBox()) ?? {};
+    await page.mouse.click(x + width / 2, y + height - 20);
+    await expect(name).toBeHidden();
+  };
   await typeOver(name, 'aa');
   await canvas.select(card(designer, 'lb-1'));
   await expect(name).toHaveValue('lb-1');
   await canvas.select(card(designer, 'aa'));
   await typeOver(name, 'bb');
-  await canvas.deselect();
+  await clickEmptyCanvas();
   await canvas.select(card(designer, 'bb'));
   await typeOver(name, 'cc');
   await designer.openPanel('problems');
@@ -149,7 +154,7 @@ test('a press on a shape, the canvas, a tab or a button commits first', async ({
   await expect(designer.toast('Name keeps its value. Enter a name.')).toBeVisible();
   await card(designer, 'lb-1').press('F2');
   await page.getByTestId(testIds.renameField).fill('edge ');
-  await canvas.deselect();
+  await clickEmptyCanvas();
   expect((await designer.topology()).hosts[0]?.name).toBe('edge');
 });
 

@@ -37,7 +37,7 @@ export function useSingleFailure(id: string): ReturnType<Player['simulateSingleF
 export function useSimulationResult(): SimulationResult | null {
   const simulation = useSession(shownSimulationIn);
   // Subscribe to the topology only during a simulation. Otherwise the canvas would re-render on
-  // every keystroke.
+  // every edit.
   const design = useDocument((state) => simulation && state.topology);
   const loaded = useSyncExternalStore(subscribeToSimulatorLoad, loadedSimulator, loadedSimulator);
   if (simulation === null || design === null || loaded === null) return null;
