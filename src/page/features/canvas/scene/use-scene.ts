@@ -257,8 +257,8 @@ export function useScene(dropLayout?: DropLayout): Scene {
 /** The comparison on the canvas. Null if there is none. */
 function useComparedScene(): ComparedScene | null {
   const comparison = useSession(comparisonIn);
-  // Subscribes to the design only during a comparison. Otherwise each typed letter would render the
-  // canvas.
+  // Subscribes to the design only during a comparison. Otherwise each step of a held undo would
+  // render the canvas.
   const design = useDocument((state) => comparison && state.topology);
   const before = comparison && (comparison.before.topology ?? design);
   const after = comparison && (comparison.after.topology ?? design);
