@@ -4,7 +4,6 @@
  * like the others there.
  */
 
-import { limits } from '../schema/primitives.ts';
 import { isRecord } from '../utils/is-record.ts';
 
 export type FieldTree = Readonly<Record<string, unknown>>;
@@ -118,34 +117,22 @@ export function customImageRegistry(text: string | undefined): string | undefine
   return /^(?:[^/]*[.:]|localhost(?:\/|$))/.test(registry) ? registry : `docker.io/${registry}`;
 }
 
-/**
- * Migrates `imageRepository` from the preserved kubeadm fields, where older designs and bundles
- * have it, to `imageRegistry`.
- */
-export function migrateImageRepository<
-  T extends {
-    readonly kubeadm?: KubeadmFields | undefined;
-    readonly imageRegistry?: string | undefined;
-  },
->(cluster: T): T {
-  const path = ['ClusterConfiguration', 'imageRepository'] as const;
-  const value = cluster.kubeadm?.[path[0]]?.[path[1]];
-  if (cluster.kubeadm === undefined || typeof value !== 'string' || value.length > limits.name)
-    return cluster;
-  const { kubeadm, ...others } = cluster;
-  const left = withoutKubeadmField(kubeadm, path);
-  const registry = customImageRegistry(value);
-  return {
-    ...(registry === undefined ? {} : { imageRegistry: registry }),
-    ...others,
-    ...(left === undefined ? {} : { kubeadm: left }),
-  } as unknown as T;
-}
-
 /** Returns the fields to keep of a document: those that the export would not write anyway. */
 export function kubeadmFieldsToKeep(kind: KubeadmKind, document: FieldTree): FieldTree {
   const own = new Set(['apiVersion', 'kind', ...ownFields[kind]]);
   return nonDefaultFields(document, own, usualFields[kind], '');
+}
+
+/** The paths of the fields that no export writes, because the design has its own property for them. */
+export function overruledKubeadmFields(cluster: {
+  readonly kubeadm?: KubeadmFields | undefined;
+}): string[] {
+  const paths = ownFields.ClusterConfiguration.map(
+    (path) => `cluster.kubeadm.ClusterConfiguration.${path}`,
+  );
+  const valueAt = (path: string): unknown =>
+    path.split('.').reduce<unknown>((at, key) => (isRecord(at) ? at[key] : undefined), { cluster });
+  return paths.filter((path) => valueAt(path) !== undefined);
 }
 
 function nonDefaultFields(
