@@ -2,7 +2,7 @@ import { ChevronRight, Download, Trash2 } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { fileSlug } from '../../../format/slug.ts';
 import { saveFile } from '../../platform/browser/files.ts';
-import { DraftField, nameNeeded } from '../../platform/react/draft-field.tsx';
+import { DraftField, nameNeeded } from '../../fields/draft-field.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import type { StoredVersion } from '../../platform/storage/version-storage.ts';
 import { Button } from '../../ui/button.tsx';

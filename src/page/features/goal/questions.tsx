@@ -5,11 +5,11 @@ import { mostGoalHosts, withZoneKind, type Goal } from '../../../verdict/goal/go
 import { cluster } from '../../../design/model/properties/settings.ts';
 import { environments, zoneKinds } from '../../../design/model/topology.ts';
 import { useText } from '../../platform/react/workspace.tsx';
-import { numberNeeded } from '../../platform/react/typed-number.ts';
+import { numberNeeded } from '../../fields/typed-number.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Chip, Chips, ChoiceChips } from '../../ui/chips.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { NumberField } from '../../platform/react/number-field.tsx';
+import { NumberField } from '../../fields/number-field.tsx';
 import styles from './goal.module.css';
 import { AdvancedGoalQuestions } from './advanced-goal-questions.tsx';
 import { NetworkQuestions } from './network-questions.tsx';

@@ -5,7 +5,7 @@ import { roundTripRange } from '../../../verdict/goal/round-trips.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { Menu, MenuEntries } from '../../ui/menu.tsx';
-import { NumberField } from '../../platform/react/number-field.tsx';
+import { NumberField } from '../../fields/number-field.tsx';
 import styles from './goal.module.css';
 import { useZoneNouns, type QuestionProps } from './question.tsx';
 import { texts } from './texts.ts';

@@ -8,9 +8,9 @@ import {
   planTypedNetwork,
 } from '../../../design/commands/series/typed-network.ts';
 import { verbatim } from '../../../design/model/message.ts';
-import { useTextDraft, type WriteResult } from '../../platform/react/draft.ts';
+import { useTextDraft, type WriteResult } from '../../fields/draft.ts';
 import { useEdit } from '../../platform/react/edit.ts';
-import { KEEPS_DRAFT } from '../../platform/react/leave-field.ts';
+import { KEEPS_DRAFT } from '../../fields/leave-field.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText, useTopologyIndex, useWorkspace } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';

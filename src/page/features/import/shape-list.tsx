@@ -5,7 +5,7 @@ import { placeNames, type Correction } from '../../../import/mermaid/corrections
 import { componentKinds, failureDomainKinds } from '../../../design/model/topology.ts';
 import { useText } from '../../platform/react/workspace.tsx';
 import { message } from '../../../design/model/message.ts';
-import { CountInput } from '../../platform/react/count-input.tsx';
+import { CountInput } from '../../fields/count-input.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Badge, type Tone } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';

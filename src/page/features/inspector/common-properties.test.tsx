@@ -2,7 +2,7 @@
 import { act } from 'react';
 import { expect, it } from 'vitest';
 import { topology } from '../../../testing/topology-builder.ts';
-import { click, enter } from '../../ui/testing/mount.ts';
+import { click, enterText } from '../../ui/testing/mount.ts';
 import { CommonProperties } from './common-properties.tsx';
 import { showInWorkspace, type ShownPart } from '../../app/testing/show-in-workspace.tsx';
 
@@ -40,7 +40,7 @@ it('sets a property of all hosts at once, even if the values differed', () => {
     value: '',
     placeholder: 'mixed',
   });
-  enter(findField(page, '2 hosts: Hardware', 'Network interface'), 'bond0');
+  enterText(findField(page, '2 hosts: Hardware', 'Network interface'), 'bond0');
   const interfaces = (): string[] => page.now().hosts.map((host) => host.interface);
   expect(interfaces()).toEqual(['bond0', 'bond0', 'eth0', 'eth0']);
   act(() => document.getState().undo());
@@ -49,8 +49,8 @@ it('sets a property of all hosts at once, even if the values differed', () => {
 
 it('sets common properties of components on selected hosts, by kind', () => {
   const page = renderProperties('host-m1', 'host-m2', 'lb1', 'lb2');
-  enter(findField(page, '2 masters', 'Kubernetes version'), '1.33.4');
-  enter(findField(page, '2 load balancers: Port and mode', 'Port'), '8443');
+  enterText(findField(page, '2 masters', 'Kubernetes version'), '1.33.4');
+  enterText(findField(page, '2 load balancers: Port and mode', 'Port'), '8443');
   expect(
     findField(page, '2 load balancers: Availability', 'Software availability').placeholder,
   ).toBe('mixed');
@@ -65,7 +65,7 @@ it('sets common properties of several VIPs', () => {
   const two = topology().loadBalancers(2).vip('10.0.0.9').vip('fd00::9', { preempt: true }).build();
   const ids = two.endpoints.map(({ id }) => id);
   const page = showInWorkspace(two, () => <CommonProperties ids={ids} />);
-  enter(findField(page, '2 VIPs: keepalived', 'Prefix length'), '24');
+  enterText(findField(page, '2 VIPs: keepalived', 'Prefix length'), '24');
   const lengths = page.now().endpoints.map((each) => each.kind === 'vip' && each.prefixLength);
   expect(lengths).toEqual([24, 24]);
 });
@@ -80,9 +80,9 @@ it('shows that numbers differ or are unknown, and refuses impossible ones', () =
   const cpus = findField(page, '3 hosts: Hardware', 'CPUs');
   expect(cpus).toMatchObject({ value: '', placeholder: 'mixed' });
   expect(findField(page, '3 hosts: Hardware', 'Memory')).toMatchObject({ placeholder: 'unknown' });
-  enter(cpus, '-1');
+  enterText(cpus, '-1');
   expect(page.now().hosts.map((host) => host.cpus)).toEqual([4, undefined, undefined]);
-  enter(cpus, '16');
+  enterText(cpus, '16');
   expect(page.now().hosts.map((host) => host.cpus)).toEqual([16, 16, 16]);
 });
 

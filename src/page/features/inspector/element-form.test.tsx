@@ -7,7 +7,7 @@ import type {
   VipEndpoint,
 } from '../../../design/model/topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
-import { click, enter } from '../../ui/testing/mount.ts';
+import { click, enterText } from '../../ui/testing/mount.ts';
 import { ElementForm } from './element-form.tsx';
 import { showInWorkspace, type ShownPart } from '../../app/testing/show-in-workspace.tsx';
 
@@ -55,15 +55,15 @@ describe('the advanced fields of a VIP', () => {
 
   it('store only values that differ from the defaults', () => {
     const vip = show({ checkFall: 5 });
-    enter(findField('Check weight'), '-20');
-    enter(findField('Failed checks until failover'), '3');
+    enterText(findField('Check weight'), '-20');
+    enterText(findField('Failed checks until failover'), '3');
     expect(vip()).toMatchObject({ checkWeight: -20 });
     expect(vip().checkFall).toBeUndefined();
   });
 
   it('refuse an invalid VRRP weight', () => {
     const vip = show();
-    enter(findField('Check weight'), '-300');
+    enterText(findField('Check weight'), '-300');
     expect(vip().checkWeight).toBeUndefined();
   });
 
@@ -88,8 +88,8 @@ describe('the advanced fields of a load balancer', () => {
 
   it('store only values that differ from the defaults', () => {
     const balancer = show({ fileLimit: 1_024 });
-    enter(findField('Max connections'), '20000');
-    enter(findField('Open file limit'), '65536');
+    enterText(findField('Max connections'), '20000');
+    enterText(findField('Open file limit'), '65536');
     expect(balancer()).toMatchObject({ maxConnections: 20_000 });
     expect(balancer().fileLimit).toBeUndefined();
   });
@@ -117,7 +117,7 @@ it('edits a host and its only component as one card, with one name', () => {
     'Health check',
     'Note',
   ]);
-  enter(findField('Name'), 'edge');
+  enterText(findField('Name'), 'edge');
   const { hosts, components } = page.now();
   expect([hosts[0]?.name, components[0]?.name]).toEqual(['edge', 'edge']);
 });

@@ -2,7 +2,7 @@
 import { act, useState, type ReactElement } from 'react';
 import { expect, it } from 'vitest';
 import { emptyTopology, type ProgramOption } from '../../../design/model/topology.ts';
-import { click, enter, type Mounted } from '../../ui/testing/mount.ts';
+import { click, enterText, type Mounted } from '../../ui/testing/mount.ts';
 import { ProgramOptions } from './program-options.tsx';
 import { showInWorkspace } from '../../app/testing/show-in-workspace.tsx';
 
@@ -42,17 +42,17 @@ it('stores a new flag once it has a name, and keeps the focus', () => {
   expect(stored).toEqual([]);
   const input = shown.get('input');
   act(() => input.focus());
-  enter(input, '--s');
-  enter(shown.get('input'), 'snapshot-count');
+  enterText(input, '--s');
+  enterText(shown.get('input'), 'snapshot-count');
   expect(stored).toEqual([{ name: 'snapshot-count', value: '' }]);
   expect(document.activeElement).toBe(input);
-  enter(shown.all('input')[1]!, '10000');
+  enterText(shown.all('input')[1]!, '10000');
   expect(stored).toEqual([{ name: 'snapshot-count', value: '10000' }]);
 });
 
 it('explains the format of a name, and refuses others', () => {
   const shown = renderOptions([{ name: 'pre-vote', value: 'true' }]);
-  enter(shown.get('input'), 'ETCD_PRE_VOTE');
+  enterText(shown.get('input'), 'ETCD_PRE_VOTE');
   expect(stored).toEqual([{ name: 'pre-vote', value: 'true' }]);
   expect(shown.container.textContent).toContain('Use lower-case letters, digits and dashes');
 });

@@ -4,7 +4,7 @@ import { fileSlug } from '../../../format/slug.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { saveFile } from '../../platform/browser/files.ts';
 import { DesignPicture } from '../../platform/react/design-picture.tsx';
-import { DraftField, nameNeeded } from '../../platform/react/draft-field.tsx';
+import { DraftField, nameNeeded } from '../../fields/draft-field.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useDateTimeFormat } from '../../platform/react/use-date-time-format.ts';
 import { Button } from '../../ui/button.tsx';

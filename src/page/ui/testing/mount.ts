@@ -65,7 +65,7 @@ export function type(target: Element, text: string): void {
 }
 
 /** Types a text into a one-line field, and commits it with Enter. */
-export function enter(target: Element, text: string): void {
+export function enterText(target: Element, text: string): void {
   type(target, text);
   press(target, 'Enter');
 }

@@ -1,5 +1,5 @@
 import { useId, useLayoutEffect, useRef, type KeyboardEvent, type ReactElement } from 'react';
-import { useTextDraft, type WriteResult } from '../../../platform/react/draft.ts';
+import { useTextDraft, type WriteResult } from '../../../fields/draft.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import styles from './notes.module.css';
 import { texts } from './texts.ts';

@@ -2,7 +2,7 @@ import type { NodeProps } from '@xyflow/react';
 import { Minus, Plus } from 'lucide-react';
 import { useCallback, useRef, type ReactElement } from 'react';
 import { kindFamilyOf, kindIcons } from '../../../platform/react/kind-icon.tsx';
-import { CountInput } from '../../../platform/react/count-input.tsx';
+import { CountInput } from '../../../fields/count-input.tsx';
 import { useEdit } from '../../../platform/react/edit.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import { useDocument, useSession, useWorkspace } from '../../../platform/react/workspace.tsx';

@@ -1,9 +1,9 @@
 import type { KeyboardEvent, ReactElement } from 'react';
-import { localizedTexts, message } from '../../../design/model/message.ts';
-import { isComposing } from '../../ui/key-press.ts';
-import { TextField, type TextFieldProps } from '../../ui/text-field.tsx';
+import { localizedTexts, message } from '../../design/model/message.ts';
+import { isComposing } from '../ui/key-press.ts';
+import { TextField, type TextFieldProps } from '../ui/text-field.tsx';
 import { useTextDraft, type DraftOptions } from './draft.ts';
-import { useText } from './workspace.tsx';
+import { useText } from '../platform/react/workspace.tsx';
 
 const texts = localizedTexts({
   overtaken: 'Changed elsewhere to “{value}”. Enter replaces that value, and Escape keeps it.',

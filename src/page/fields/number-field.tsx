@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import type { FieldText } from '../../ui/field.tsx';
+import type { FieldText } from '../ui/field.tsx';
 import { DraftField } from './draft-field.tsx';
 import type { WriteResult } from './draft.ts';
 import { readTypedNumber, steppedNumber, type NumberLimits } from './typed-number.ts';
@@ -20,6 +20,7 @@ export function NumberField(props: NumberFieldProps): ReactElement {
   return (
     <DraftField
       {...rest}
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a number input hides invalid text
       role="spinbutton"
       inputMode={step % 1 === 0 ? 'numeric' : 'decimal'}
       aria-valuenow={value ?? undefined}

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { renderOnPage } from '../../../design/model/message.ts';
+import { renderOnPage } from '../../design/model/message.ts';
 import { readTypedNumber, steppedNumber, type NumberLimits } from './typed-number.ts';
 
 const percent = { min: 0, max: 100, step: 0.01, isBounded: true };

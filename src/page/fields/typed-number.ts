@@ -1,4 +1,4 @@
-import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 
 const texts = localizedTexts({
   notANumber: 'Enter a number.',

@@ -6,14 +6,14 @@ import {
   type KeyboardEvent,
   type ReactElement,
 } from 'react';
-import { verbatim } from '../../../design/model/message.ts';
-import { cx } from '../../ui/cx.ts';
-import fieldStyles from '../../ui/field.module.css';
-import { Field, type FieldText } from '../../ui/field.tsx';
-import { isComposing } from '../../ui/key-press.ts';
+import { verbatim } from '../../design/model/message.ts';
+import { cx } from '../ui/cx.ts';
+import fieldStyles from '../ui/field.module.css';
+import { Field, type FieldText } from '../ui/field.tsx';
+import { isComposing } from '../ui/key-press.ts';
 import { useTextDraft, type WriteResult } from './draft.ts';
 import styles from './tag-list-field.module.css';
-import { useSessionCommands, useText } from './workspace.tsx';
+import { useSessionCommands, useText } from '../platform/react/workspace.tsx';
 
 export interface TagListFieldProps extends FieldText {
   values: readonly string[];

@@ -1,11 +1,11 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { ChangeEvent, KeyboardEvent } from 'react';
-import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
-import { KEEPS_ESCAPE, UNDOES_DESIGN } from '../../ui/editing-target.ts';
-import { isComposing, shortcutKeyOf } from '../../ui/key-press.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { KEEPS_ESCAPE, UNDOES_DESIGN } from '../ui/editing-target.ts';
+import { isComposing, shortcutKeyOf } from '../ui/key-press.ts';
 import { listenForLeaving } from './leave-field.ts';
 import { openDrafts } from './open-drafts.ts';
-import { useDocument, useWorkspace } from './workspace.tsx';
+import { useDocument, useWorkspace } from '../platform/react/workspace.tsx';
 
 const texts = localizedTexts({
   notApplied: '{label}: “{text}” was not applied. {reason}',

@@ -2,15 +2,15 @@
 import fc from 'fast-check';
 import { act, useState, type ReactElement } from 'react';
 import { describe, expect, it, vi } from 'vitest';
-import { message, renderOnPage } from '../../../design/model/message.ts';
-import { emptyTopology } from '../../../design/model/topology.ts';
-import { showInWorkspace, type ShownPart } from '../../app/testing/show-in-workspace.tsx';
-import { click, enter, press, type } from '../../ui/testing/mount.ts';
+import { message, renderOnPage } from '../../design/model/message.ts';
+import { emptyTopology } from '../../design/model/topology.ts';
+import { showInWorkspace, type ShownPart } from '../app/testing/show-in-workspace.tsx';
+import { click, enterText, press, type } from '../ui/testing/mount.ts';
 import { DraftField } from './draft-field.tsx';
 import { NumberField } from './number-field.tsx';
 import { commitDrafts } from './open-drafts.ts';
 import { TagListField } from './tag-list-field.tsx';
-import { useDocument, useWorkspace } from './workspace.tsx';
+import { useDocument, useWorkspace } from '../platform/react/workspace.tsx';
 
 let page: ShownPart;
 const show = (part: ReactElement): void => {
@@ -92,7 +92,7 @@ describe('a draft', () => {
     const write = vi.fn<() => undefined>();
     show(<DraftField label="Name" value="" placeholder="mixed" write={write} />);
     type(input(), 'a');
-    enter(input(), '');
+    enterText(input(), '');
     expect(write).not.toHaveBeenCalled();
   });
 });
@@ -127,7 +127,7 @@ describe('TagListField', () => {
 
   it('adds values on Enter, comma and blur, and splits the text', () => {
     showTags();
-    enter(input(), '10.0.0.1');
+    enterText(input(), '10.0.0.1');
     type(input(), 'fd00::1');
     expect(press(input(), ',')).toBe(false);
     type(input(), ' 10.0.0.2；10.0.0.3 ');
@@ -142,10 +142,10 @@ describe('TagListField', () => {
     press(input(), 'Backspace');
     expect([tags(), input().value, stored]).toEqual([['a'], 'b', ['a', 'b']]);
     press(input(), 'Escape');
-    enter(input(), 'c');
+    enterText(input(), 'c');
     expect(stored).toEqual(['a', 'b', 'c']);
     press(input(), 'Backspace');
-    enter(input(), 'd');
+    enterText(input(), 'd');
     expect(stored).toEqual(['a', 'b', 'd']);
     press(input(), 'Backspace');
     type(input(), '');
@@ -163,7 +163,7 @@ describe('TagListField', () => {
   it('shows the error of each stored value, and refuses a typed one', () => {
     showTags('bad1', '10.0.0.2', 'bad2');
     expect(page.container.textContent).toContain('bad1 is no address\nbad2 is no address');
-    enter(input(), 'bad3');
+    enterText(input(), 'bad3');
     expect(page.container.textContent).toContain('bad3 is no address');
     expect([input().value, stored.length]).toEqual(['bad3', 3]);
   });

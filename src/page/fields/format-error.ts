@@ -1,11 +1,11 @@
-import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
-import { parseAddressRange } from '../../../design/model/network/address-range.ts';
-import { ipFamily, parseCidr } from '../../../design/model/network/ip.ts';
-import type { Property } from '../../../design/model/properties/registry.ts';
-import { mirrorUrl } from '../../../design/site/package-source.ts';
-import { parseNoProxyEntry, proxyUrl } from '../../../design/site/proxy.ts';
-import { parseRegistryMirror } from '../../../design/site/registry-mirrors.ts';
-import { normalizeImageRegistry } from '../../../format/image-name.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { parseAddressRange } from '../../design/model/network/address-range.ts';
+import { ipFamily, parseCidr } from '../../design/model/network/ip.ts';
+import type { Property } from '../../design/model/properties/registry.ts';
+import { mirrorUrl } from '../../design/site/package-source.ts';
+import { parseNoProxyEntry, proxyUrl } from '../../design/site/proxy.ts';
+import { parseRegistryMirror } from '../../design/site/registry-mirrors.ts';
+import { normalizeImageRegistry } from '../../format/image-name.ts';
 
 const texts = localizedTexts({
   notAnAddress: '{value} is not an IP address.',

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import type { Message } from '../../../design/model/message.ts';
+import type { Message } from '../../design/model/message.ts';
 import { useTextDraft } from './draft.ts';
 import { readTypedNumber } from './typed-number.ts';
 
