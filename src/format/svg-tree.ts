@@ -19,7 +19,7 @@ export function parseSvg(markup: string): ParsedSvgElement | undefined {
   const parser = new Parser()
     .on('openTag', (name, attributesOf) => {
       const entries = Object.entries(attributesOf()).map(
-        ([key, value]) => [key, decode(value)] as const,
+        ([key, value]) => [key, decodeReferences(value)] as const,
       );
       const children: typeof top = [];
       open.at(-1)?.push({ name, attributes: Object.fromEntries(entries), children });
@@ -29,7 +29,7 @@ export function parseSvg(markup: string): ParsedSvgElement | undefined {
       throw error;
     })
     .on('closeTag', () => open.pop())
-    .on('text', (text) => open.at(-1)?.push(decode(text)));
+    .on('text', (text) => open.at(-1)?.push(decodeReferences(text)));
   try {
     parser.parse(markup);
   } catch {
@@ -40,7 +40,7 @@ export function parseSvg(markup: string): ParsedSvgElement | undefined {
 }
 
 /** A DOM writes `&nbsp;` also in SVG, although XML lacks that name. */
-const decode = (text: string): string => decodeXML(text.replaceAll('&nbsp;', '\u00a0'));
+const decodeReferences = (text: string): string => decodeXML(text.replaceAll('&nbsp;', '\u00a0'));
 
 /** All text in an element. */
 export function svgTextOf(element: ParsedSvgElement): string {
