@@ -21,15 +21,18 @@ function cluster(names: string): Topology {
 }
 
 it.each([
-  ['cp1 cp2 cp3 gpu-1', '(gpu-2)'],
-  ['cp1 cp2 cp3 athos', '(athos-1)'],
-  ['cp1 cp2 cp3 k8s-w1.corp.example', '(k8s-w2.corp.example)'],
-  ['cp1 cp2 cp3 wk1-k8s', '(wk2-k8s)'],
+  ['cp1 cp2 cp3 wk1', '(wk2)'],
+  ['cp1 cp2 cp3 oslwk01', 'worker-2'],
   ['fra-cp1 muc-cp1 ber-cp1 fra-wk1', 'worker-2'],
-  ['cp1 cp2 cp3 ip-10-0-0-14', 'worker-2'],
-])('“another” continues the last of %s with %s', (names, expected) => {
+])('“another” in the next city follows %s with %s', (names, expected) => {
   const after = run(cluster(names), `another like=${names.split(' ').at(-1)}`);
   expect(shownNames(after, after.hosts.slice(-1))).toBe(expected);
+});
+
+it('names the hosts of an offer after the masters, as the page does', () => {
+  const before = cluster('hlb-cp-01 hlb-cp-02 hlb-cp-03 hlb-wk-01');
+  const after = changeDesign(before, { apply: ['front:pair'] }, messageRenderer('en'));
+  expect(shownNames(after, after.hosts.slice(4))).toBe('(hlb-lb-01) (hlb-lb-02)');
 });
 
 it('counts the name of a new host as kept once its address is real, also by hand', () => {
