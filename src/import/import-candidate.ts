@@ -4,6 +4,10 @@ import type { Topology } from '../design/model/topology.ts';
 import type { ImportedDesign, ImportFailure } from './importer.ts';
 import type { PageTables } from './page-tables.ts';
 
+/** What to read of a diagram whose edits cannot be applied: its embedded design, or its drawing. */
+export const diagramChoices = ['design', 'drawing'] as const;
+export type DiagramChoice = (typeof diagramChoices)[number];
+
 /** A part of a file that may be a design: the whole file, or one block of a Markdown page. */
 export interface ImportCandidate {
   /** File name, with the nearest heading of a block. */
@@ -26,6 +30,8 @@ export interface ImportCandidate {
    * applied.
    */
   readonly edited?: { readonly from: Topology; readonly notes: readonly Message[] };
+  /** Why the diagram is refused until the file is read again with a `DiagramChoice`. */
+  readonly needsChoice?: Message;
   /** The verdict that the title of a Mermaid text states, which no edit of the text updates. */
   readonly statedVerdict?: 'green' | 'other' | undefined;
   /** The parsed diagram, which can be read again with corrections. */

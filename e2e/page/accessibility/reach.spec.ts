@@ -1,4 +1,5 @@
 import { writeDocument } from '../../../src/design/persistence/write-document.ts';
+import { editedOldDiagram } from '../../../src/testing/imports/edited-old-diagram.ts';
 import { dialogIds, type DialogId } from '../../../src/page/store/open-dialog.ts';
 import { topology } from '../../../src/testing/topology-builder.ts';
 import { expect, test } from '../../support/fixtures.ts';
@@ -58,6 +59,7 @@ const dialogs: Readonly<Record<DialogId, Way>> = {
     await designer.frontChoice('dns').waitFor();
   },
   library: command('show-library'),
+  'edited-diagram': (designer) => designer.openFiles(editedOldDiagram),
   variants: async ({ page, designName }) => {
     await designName.click();
     await page.getByRole('button', namedBy('library:compareNamed')).first().click();

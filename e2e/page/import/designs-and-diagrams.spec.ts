@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { editedOldDiagram } from '../../../src/testing/imports/edited-old-diagram.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { componentSummary } from '../../support/pages/dialogs.ts';
 import { namedBy } from '../../support/labels.ts';
@@ -30,6 +31,21 @@ test('a saved design opens unchanged', async ({ unopened: designer }) => {
   expect(await designer.saveFile()).toEqual(saved);
   await expect(designer.undoButton()).toBeDisabled();
 });
+
+for (const [choice, master] of [
+  ['design', 'master-2'],
+  ['drawing', 'athos'],
+] as const) {
+  test(`an edited diagram of another version asks first, and opens as its ${choice}`, async ({
+    designer,
+  }) => {
+    await designer.openFiles(editedOldDiagram);
+    const dialog = designer.page.getByRole('dialog');
+    await expect(dialog).toContainText('athos');
+    await dialog.getByRole('button', namedBy(`import:editedDiagram.${choice}`)).click();
+    await expect(designer.canvas.shape('control-plane', master)).toBeVisible();
+  });
+}
 
 test('a page with four drawings, dropped on the canvas, lists them and one opens', async ({
   designer,

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import { encodeTopology } from '../../../src/design/persistence/encoded-topology.ts';
+import { carriedDrawingOf } from '../../../src/picture/files/job.ts';
 import { appendDesignComment } from '../../../src/picture/mermaid/design-comment.ts';
 import { viewOf, drawView } from '../../../src/picture/mermaid/registry.ts';
 import { viewOptions } from '../../../src/picture/mermaid/view-options.ts';
@@ -116,7 +117,7 @@ test('an exported text that was edited elsewhere shows its changes', async ({
   const design = await designer.topology();
   const index = indexTopology(design);
   const options = viewOptions(index, viewOf('traffic'), {});
-  const drawn = { view: 'traffic', options } as const;
+  const drawn = carriedDrawingOf(index, 'traffic', options);
   const { text } = appendDesignComment(
     drawView(index, 'traffic', options),
     encodeTopology(design),

@@ -156,7 +156,7 @@ it('asks about a column inside one site, although the list does not say where et
 it('takes the answer to each question of the verdict', async () => {
   const rows = [1, 2, 3].map((n) => `m${n},10.0.0.${n},master+etcd,z${n}\n`).join('');
   const text = `name,ip,role,zone\n${rows}`;
-  const ids = ['load-balancers:1', 'location:host-4:1', 'subnet:vip-1:1'];
+  const ids = ['load-balancers:yes', 'location:host-4:separate', 'subnet:vip-1:yes'];
   expect(verdictColourOf(await designFromHostList(text, ...ids))).toBe('green');
 });
 
@@ -221,13 +221,9 @@ it.each(['ds01', 'synology'])('reads a column with %s as shared storage', async 
 const mastersCsv = (count: number): string =>
   `name,ip,role\n${Array.from({ length: count }, (_, at) => `m${at},10.0.0.1${at},master\n`).join('')}`;
 
-it.each([
-  [2, 'etcd-placement:2'],
-  [3, 'etcd-placement:1'],
-])('gives an answer the same name with %i masters, and still takes %s', async (count, id) => {
+it.each([2, 3])('gives an answer the same name with %i masters', async (count) => {
   const design = await designFromHostList(mastersCsv(count), 'etcd-placement:masters');
   expect(design.etcdClusters[0]?.placement).toBe('stacked');
-  expect(await designFromHostList(mastersCsv(count), id)).toEqual(design);
 });
 
 it('reads a VIP beside a table as it reads its row', () =>

@@ -47,7 +47,6 @@ it.each([
 
 it.each([
   ['column:name:unused', 0],
-  ['column:name:1', 0],
   ['column:unused', 0],
   ['column:name:planet', 2],
   ['column:other:unused', 2],

@@ -17,7 +17,7 @@ it('lists the recommended step first, if the design needs one', () => {
 
 it.each([
   [['lb/vip-l2-stretch']],
-  [['subnet:vip:1']],
+  [['subnet:vip:yes']],
   [['movable-address:yes', 'subnet:vip:yes']],
   [['subnet:vip:yes', 'movable-address:yes']],
 ])('takes the answers %j about a VIP across zones', (ids) => {

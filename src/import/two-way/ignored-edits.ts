@@ -9,10 +9,6 @@ const marginEdited: Localized = {
   en: 'Only hosts and locations can be changed here, so Apply discards your other edits. To keep their wording, copy the text. To change connections, use the view “Cluster”.',
 };
 
-const cardEdited: Localized = {
-  en: 'A card such as “etcd on cp-1” follows its host, so edit the host’s line, or use the view “Cluster”.',
-};
-
 const followsDesign: Localized = {
   en: '“{label}” changes nothing, because these words follow from the design. Edit the shape with the host’s name, or use “Hosts”.',
 };
@@ -41,8 +37,6 @@ export function noteIgnoredEdits(
     ) ?? [];
   const { guides } = drawn;
   if (guides && !sameValue(guides.margin, text.guides?.margin)) plan.addNote(marginEdited, {});
-  else if (guides && !sameValue(guides.cards, text.guides?.cards))
-    plan.noteIfUnchanged(cardEdited, {});
   const isLayered = !guides && flattened.vertices.some(({ stated }) => stated !== undefined);
   if (isLayered && typed !== undefined && plan.notes.length === 0)
     plan.noteIfUnchanged(followsDesign, { label: oneLine(typed) });

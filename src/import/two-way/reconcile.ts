@@ -4,7 +4,6 @@ import type { ShapeMeaning, ViewId, ViewOptions } from '../../picture/mermaid/vi
 import type { Flowchart } from '../flowchart.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { extractBalancerAppliances } from '../mermaid/simplify/flowchart-devices.ts';
-import { withoutJunctions } from '../mermaid/simplify/flowchart-junctions.ts';
 import { extractNoteShapes } from '../mermaid/simplify/flowchart-notes.ts';
 import { extractLocationLines } from '../mermaid/simplify/flowchart-places.ts';
 import { flattenLayers } from '../mermaid/own-views/layers/flatten-layers.ts';
@@ -155,7 +154,7 @@ function planLabelAndSettingEdits(
  * separately.
  */
 function splitAnnotations(flowchart: Flowchart) {
-  const { rest, notes } = extractNoteShapes(withoutJunctions(flowchart));
+  const { rest, notes } = extractNoteShapes(flowchart);
   const { rest: plain, places } = extractLocationLines(rest);
   return { ...extractBalancerAppliances(plain), notes, places };
 }

@@ -28,10 +28,11 @@ export interface PageDiagram {
  * characters of an issue in GitLab.
  */
 export function diagramForPage(job: DocJob): PageDiagram {
+  const { diagram, carried } = job;
+  const text = downgradeForOldMermaid(diagram.text);
   return {
-    text: downgradeForOldMermaid(job.diagram.text),
-    design:
-      job.carried === undefined ? [] : designCommentLines(job.carried.word, job.carried.drawn),
-    notes: job.diagram.notes,
+    text,
+    design: carried === undefined ? [] : designCommentLines(text, carried.word, carried.drawn),
+    notes: diagram.notes,
   };
 }

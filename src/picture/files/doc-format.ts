@@ -1,7 +1,7 @@
 import type { Diagram } from '../mermaid/view.ts';
 import type { Language, Message } from '../../design/model/message.ts';
 import type { pictureThemes } from '../../design/model/topology.ts';
-import type { DrawnAs } from '../mermaid/design-comment.ts';
+import type { CarriedDrawing } from '../mermaid/design-comment.ts';
 import type { Painter } from './painter.ts';
 
 export type PictureTheme = (typeof pictureThemes)[number];
@@ -12,7 +12,7 @@ export interface CarriedDesign {
   readonly word: string;
   /** The text of the topology file, for formats with attachments. */
   readonly document: string;
-  readonly drawn: DrawnAs;
+  readonly drawn: CarriedDrawing;
 }
 
 /** Everything that a `DocFormat` needs to write one Mermaid diagram. */

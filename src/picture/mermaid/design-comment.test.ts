@@ -13,6 +13,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
 import { stripDesignComments } from '../../testing/imports/strip-design-comments.ts';
+import { carriedDrawingOf } from '../files/job.ts';
 import { designCommentLines, readDesignComment, appendDesignComment } from './design-comment.ts';
 
 function drawWithAndWithoutDesign(
@@ -22,7 +23,14 @@ function drawWithAndWithoutDesign(
   const index = indexTopology(design);
   const options = viewOptions(index, viewOf(view), { language: 'en' });
   const plain = drawView(index, view, options);
-  return { plain, full: appendDesignComment(plain, encodeTopology(design), { view, options }) };
+  return {
+    plain,
+    full: appendDesignComment(
+      plain,
+      encodeTopology(design),
+      carriedDrawingOf(index, view, options),
+    ),
+  };
 }
 
 const small = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
@@ -45,8 +53,12 @@ it("restores any design from any view, without changing Mermaid's result", async
 it('has no line with two hyphens, which XML forbids in a comment', () => {
   const index = indexTopology(small);
   const options = viewOptions(index, viewOf('cluster'), { language: 'en' });
-  const lines = designCommentLines('quorate1:ab---c', { view: 'cluster', options });
-  expect(lines.slice(1)).toEqual(['quorate1:ab-', 'quorate1+-', 'quorate1+-c']);
+  const lines = designCommentLines(
+    '',
+    'quorate1:ab---c',
+    carriedDrawingOf(index, 'cluster', options),
+  );
+  expect(lines.slice(2)).toEqual(['quorate1:ab-', 'quorate1+-', 'quorate1+-c']);
 });
 
 it('survives indentation, CRLF, quoting and blank lines', () => {

@@ -100,7 +100,7 @@ export function groupMastersIfCrowded(
 }
 
 /** Whether all shapes of `inside` have lines from and to the same shapes. */
-export function haveSameEdges(inside: ReadonlySet<string>, fans: readonly Fan[]): boolean {
+function haveSameEdges(inside: ReadonlySet<string>, fans: readonly Fan[]): boolean {
   const targets = fans.every(({ to }) => {
     const count = new Set(to.filter((id) => inside.has(id))).size;
     return count === 0 || count === inside.size;

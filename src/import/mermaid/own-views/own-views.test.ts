@@ -51,6 +51,39 @@ describe('a view without its design', () => {
     expect((await roundTrip(design, 'failure-domains')).components).toHaveLength(6);
   });
 
+  it.each([
+    ['master-#', true, 'components'],
+    ['m#', true, 'components'],
+    ['athos#.corp.example', true, 'components'],
+    ['master-#', true, 'addresses'],
+    ['master-#', false, 'addresses'],
+  ] as const)(
+    'keeps load balancers on the masters %s (named alike: %s, detail: %s)',
+    async (name, isAlike, detail) => {
+      const design = topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100').build();
+      for (const [at, host] of design.hosts.entries()) {
+        host.name = name.replace('#', String(at + 1));
+        for (const each of design.components)
+          if (each.host === host.id && isAlike) each.name = host.name;
+      }
+      const options = { language: 'en', detail } as const;
+      const read = await importText(
+        drawView(indexTopology(design), 'load-balancing', options).text,
+      );
+      const { componentsOnHost } = indexTopology(read);
+      expect(
+        read.hosts.map((host) => [
+          host.name,
+          ...componentsOnHost
+            .get(host.id)!
+            .map(({ kind }) => kind)
+            .toSorted(),
+        ]),
+      ).toEqual(design.hosts.map((host) => [host.name, 'control-plane', 'load-balancer']));
+      expect(read.links).toHaveLength(9);
+    },
+  );
+
   it('has the DNS name of the API', async () => {
     const built = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
     const design = { ...built, cluster: { ...built.cluster, endpoint: 'k8s.corp.example' } };

@@ -7,6 +7,7 @@ import {
 } from '../../../design/model/topology.ts';
 import { kindWords } from '../../../picture/mermaid/words.ts';
 import type { Flowchart } from '../../flowchart.ts';
+import { firstLine } from '../shapes/roles.ts';
 import { isInside, indexSubgraphNesting } from '../simplify/outline.ts';
 
 /**
@@ -77,6 +78,32 @@ export function withAscendingBoxes(flowchart: Flowchart): Flowchart {
       reverseBoxes(subgraphs),
     ];
   }
+  return { ...flowchart, vertices, subgraphs };
+}
+
+/**
+ * The view `load-balancing` draws a load balancer as a box around its programs, also if it runs on
+ * a master. A box with the name or address of a master gets that host, so that it is no further one.
+ */
+export function withBalancersOnMasters(flowchart: Flowchart): Flowchart {
+  const hostLines = new Map<string, string>();
+  const subgraphs = flowchart.subgraphs.map((box) => {
+    if (!box.members.every((id) => /^[kf]\d+$/.test(id))) return box;
+    const [name = '', address] = box.title.split(/ \(|\)/);
+    const isNamesake = (label: string) => label.split(/[.\n]/)[0] === name.split('.')[0];
+    const host = flowchart.vertices.find(
+      ({ id, label }) =>
+        !box.members.includes(id) &&
+        (isNamesake(label) || label.split('\n')[1] === (address ?? '')),
+    );
+    if (host === undefined) return box;
+    for (const id of box.members) hostLines.set(id, `\non host ${firstLine(host.label)}`);
+    return { ...box, title: isNamesake(host.label) ? kindWords['load-balancer'] : name };
+  });
+  const vertices = flowchart.vertices.map((each) => ({
+    ...each,
+    label: each.label + (hostLines.get(each.id) ?? ''),
+  }));
   return { ...flowchart, vertices, subgraphs };
 }
 

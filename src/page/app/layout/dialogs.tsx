@@ -30,6 +30,8 @@ export const dialogs: Readonly<Record<DialogId, () => Promise<ComponentType<Dial
   variants: async () => (await import('../../features/library/variants-dialog.tsx')).VariantsDialog,
   import: async () =>
     (await import('../../features/import/import-text-dialog.tsx')).ImportTextDialog,
+  'edited-diagram': async () =>
+    (await import('../../features/import/edited-diagram-dialog.tsx')).EditedDiagramDialog,
   'save-version': async () =>
     (await import('../../features/changes/save-version-dialog.tsx')).SaveVersionDialog,
   present: async () =>

@@ -82,8 +82,8 @@ async function importErrorOf(given: string, name: string): Promise<ImportFailure
   }
   const reading = await readAnyFile(new TextEncoder().encode(text), name, parseFlowchart);
   if (!reading.ok) return { message: reading.message };
-  const results = (await candidatesOf(reading, name)).map(({ result }) => result);
-  const [first] = results;
-  if (results.some(({ design }) => design !== undefined)) return null;
+  const candidates = await candidatesOf(reading, name);
+  if (candidates.some(({ result, needsChoice }) => result.design ?? needsChoice)) return null;
+  const first = candidates[0]?.result;
   return first?.ok === false ? first.failure : 'none';
 }

@@ -14,6 +14,13 @@ export const texts = {
   evidence: 'What the files say',
   shapes: 'How each shape was read',
   edited: 'You edited the design, and a correction here would replace it. Undo your edits first.',
+  editedDiagram: {
+    title: 'Choose what to open of {file}',
+    choices:
+      'The embedded design is complete, but lacks the edits. The drawing has the edits, but lacks most settings.',
+    design: 'Open embedded design',
+    drawing: 'Read drawing',
+  },
   count: {
     'load-balancer': '{count} load {count|balancer|balancers}',
     'control-plane': '{count} {count|master|masters}',
