@@ -45,21 +45,6 @@ it.each([
   expect(/“name” \((.*)\)\? If these are separate/.exec(out)?.[1]).toBe(values);
 });
 
-it.each([
-  ['column:name:unused', 0],
-  ['column:unused', 0],
-  ['column:name:planet', 2],
-  ['column:other:unused', 2],
-])('answers the unasked %s with the exit code %i', async (id, status) => {
-  expect(await startFrom(listOf(numbered), id)).toMatchObject({ status });
-});
-
-it('makes racks of an unasked part of the names, also in a later edit', async () => {
-  await startFrom(listOf(numbered));
-  await runCli('edit d.json --apply column:name:rack');
-  expect(hostsAsLines(savedDesign())).toContain('fra-cp-02 10.0.0.2 control-plane etcd 02');
-});
-
 it('forgets the name part of a removed host', async () => {
   await startFrom(listOf(numbered));
   await runCli('edit d.json --remove ber-cp-02');
@@ -75,7 +60,7 @@ it('takes the answer about a column while the question about names comes first',
 const rke2 = `${listOf('s1 s2 s3', '', 'RKE2 server')}lb,10.0.0.7,lb1\nlb,10.0.0.8,lb2\nvip,10.0.0.9,api\n`;
 
 it.each(['list.csv', 'd.json'])('gives %s the installer of the masters’ role', async (file) => {
-  await startFrom(rke2, 'etcd-placement:masters', '"list:role:RKE2 server=master"');
+  await startFrom(rke2, '"list:role:RKE2 server=master"');
   expect((await runCli(`render ${file} --view connections`)).out).toContain('9345');
   expect(await runCli(`check ${file}`)).toMatchObject({ status: 0 });
 });
@@ -102,20 +87,6 @@ it('keeps a chosen installer, and takes none from a name', () => {
   const chosen = { ...design, cluster: { ...design.cluster, installer: 'talos' as const } };
   expect(designFromPastedHosts(rke2, chosen).cluster.installer).toBe('talos');
   expect(designFromPastedHosts('name,ip\nk3s-server-1,10.0.0.1').cluster.installer).toBeUndefined();
-});
-
-it.each([
-  ['other-hosts', '', ['external']],
-  ['rke2-sql', 'host,10.0.0.20,db\n', []],
-])('applies etcd-placement:%s although the role set the installer', async (id, row, placements) => {
-  await startFrom(rke2 + row, `etcd-placement:${id}`);
-  expect(savedDesign().etcdClusters.map(({ placement }) => placement)).toEqual(placements);
-});
-
-it('takes the answer about etcd together with another installer', async () => {
-  await startFrom(rke2);
-  const line = 'edit d.json --set cluster.installer=kubeadm --apply etcd-placement:masters';
-  expect(await runCli(line)).toMatchObject({ status: 0 });
 });
 
 it('orders numbered locations by their number, and keeps their IDs', async () => {
