@@ -1,8 +1,10 @@
 import type { Page } from '@playwright/test';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import { encodeTopology } from '../../../src/design/persistence/encoded-topology.ts';
-import { carriedDrawingOf } from '../../../src/picture/files/job.ts';
-import { appendDesignComment } from '../../../src/picture/mermaid/design-comment.ts';
+import {
+  appendDesignComment,
+  carriedDrawingOf,
+} from '../../../src/picture/mermaid/design-comment.ts';
 import { viewOf, drawView } from '../../../src/picture/mermaid/registry.ts';
 import { viewOptions } from '../../../src/picture/mermaid/view-options.ts';
 import { expect, test } from '../../support/fixtures.ts';

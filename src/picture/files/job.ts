@@ -2,8 +2,8 @@ import { drawView, viewOf } from '../mermaid/registry.ts';
 import { describeDiagram } from '../mermaid/drawing.ts';
 import { captionOf } from './drawn/caption.ts';
 import { viewOptions, type AskedOptions } from '../mermaid/view-options.ts';
-import { drawingChecksum, type CarriedDrawing } from '../mermaid/design-comment.ts';
-import type { ViewId, ViewOptions } from '../mermaid/view.ts';
+import { carriedDrawingOf } from '../mermaid/design-comment.ts';
+import type { ViewId } from '../mermaid/view.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { inLanguage, type Message } from '../../design/model/message.ts';
 import {
@@ -59,15 +59,6 @@ export function prepareMermaidExport(
     notes,
     painter,
   };
-}
-
-/** What a text records so that an import can draw it again. `options` has no caption. */
-export function carriedDrawingOf(
-  index: TopologyIndex,
-  view: ViewId,
-  options: ViewOptions,
-): CarriedDrawing {
-  return { view, options, checksum: drawingChecksum(drawView(index, view, options).text) };
 }
 
 /** The design to embed in an exported file, and a note on the secrets that it lacks. */

@@ -13,8 +13,12 @@ import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
 import { stripDesignComments } from '../../testing/imports/strip-design-comments.ts';
-import { carriedDrawingOf } from '../files/job.ts';
-import { designCommentLines, readDesignComment, appendDesignComment } from './design-comment.ts';
+import {
+  designCommentLines,
+  readDesignComment,
+  appendDesignComment,
+  carriedDrawingOf,
+} from './design-comment.ts';
 
 function drawWithAndWithoutDesign(
   design: Topology,
