@@ -15,7 +15,7 @@ export const texts = {
   shapes: 'How each shape was read',
   edited: 'You edited the design, and a correction here would replace it. Undo your edits first.',
   editedDiagram: {
-    title: 'Choose what to open of {file}',
+    title: '{file}: open the design or the drawing?',
     choices:
       'The embedded design is complete, but lacks the edits. The drawing has the edits, but lacks most settings.',
     design: 'Open embedded design',
