@@ -2,6 +2,7 @@ import { drawView, viewOf } from '../mermaid/registry.ts';
 import { describeDiagram } from '../mermaid/drawing.ts';
 import { captionOf } from './drawn/caption.ts';
 import { viewOptions, type AskedOptions } from '../mermaid/view-options.ts';
+import { carriedDrawingOf } from '../mermaid/design-comment.ts';
 import type { ViewId } from '../mermaid/view.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { inLanguage, type Message } from '../../design/model/message.ts';
@@ -54,7 +55,7 @@ export function prepareMermaidExport(
     theme: theme ?? topology.views[view]?.theme ?? readerTheme,
     scale,
     noComment,
-    carried: carried && { ...carried, drawn: { view, options } },
+    carried: carried && { ...carried, drawn: carriedDrawingOf(index, view, options) },
     notes,
     painter,
   };
