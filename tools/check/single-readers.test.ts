@@ -29,6 +29,7 @@ const readOf = (fields: string): RegExp =>
 
 it('lets only `shareLayer2` say whether sites share a layer-2 network', () => {
   expect(filesWith(readOf('stretched|segment'))).toEqual([
+    'empty-subnets.ts', // migrates the subnet of a template
     'example-values.ts', // clears the `stretched` of a template
     'move-network.ts', // keeps the user's `stretched`
     'segments.ts',
@@ -45,5 +46,5 @@ it('lets only `isRunningCluster` say whether a cluster runs', () => {
 });
 
 it('offers no fix or answer that sets `checks.running`, because that can turn red into green', () => {
-  expect(filesWith(/\brunning: (?:true|false|undefined|!)/)).toEqual(['drop-answered-facts.ts']);
+  expect(filesWith(/\brunning: (?:true|false|undefined|!)/)).toEqual([]);
 });

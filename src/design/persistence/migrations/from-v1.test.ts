@@ -57,7 +57,13 @@ describe('a file of quorate/v1', () => {
     });
   });
 
-  it.each(['cluster', 'checks', 'network', 'hosts', 'failureDomains'])(
+  it('keeps the position of a locked shape', () => {
+    expect(migrated({ layout: { h: { x: 1, y: 2, locked: true } } }).layout).toEqual({
+      h: { x: 1, y: 2 },
+    });
+  });
+
+  it.each(['layout', 'cluster', 'checks', 'network', 'hosts', 'failureDomains'])(
     'is refused by the name of the key if %s has a wrong type',
     (key) => {
       const read = readDocument(JSON.stringify({ ...head, [key]: 7 }), 'a');
