@@ -49,7 +49,16 @@ export function declaredProperties(topology: Topology, language: Language): Decl
   const elementsOfKinds = (...kinds: readonly PropertyOwner[]) =>
     [...components, ...endpoints].filter(({ kind }) => kinds.includes(kind));
   const tables = [
-    collectDeclaredProperties('host', hosts, language),
+    collectDeclaredProperties(
+      'host',
+      hosts.map((each) => ({ ...each, storage: each.storage && nameOf(each.storage) })),
+      language,
+    ),
+    collectDeclaredProperties(
+      'failure-domain',
+      failureDomains.map((each) => ({ ...each, through: each.through && nameOf(each.through) })),
+      language,
+    ),
     collectDeclaredProperties('load-balancer', elementsOfKinds('load-balancer'), language),
     // Workers are included, because they have the same properties as masters.
     collectDeclaredProperties(

@@ -10,6 +10,7 @@ import type { BundleFile, ExportContext, Exporter, Note } from '../exporter.ts';
 import { urlHost, type SiteHost } from '../../design/site/site.ts';
 import { chapters } from '../runbook/chapters.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
+import { locationsIn } from '../../design/model/storage.ts';
 
 const alertsPath = 'tools/prometheus/quorate-alerts.yaml';
 
@@ -62,7 +63,7 @@ export const prometheusExporter: Exporter = {
     const { index } = context;
     const alerts: Readonly<Record<keyof typeof sources, readonly Alert[]>> = {
       'quorate-etcd': [...index.clusters.values()].flatMap((each) => etcdAlerts(context, each)),
-      'quorate-failure-domains': [...index.domains.values()].flatMap((each) =>
+      'quorate-failure-domains': locationsIn(index.topology).flatMap((each) =>
         failureDomainAlerts(context, each),
       ),
       'quorate-vips': [...index.endpoints.values()].flatMap((each) =>

@@ -1,5 +1,5 @@
 import { remove } from '../../design/commands/elements/remove.ts';
-import { domainChain, indexTopology } from '../../design/graph/topology-index.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
 import { canonicalIp } from '../../design/model/network/ip.ts';
 import { endpointLocationIds } from '../../design/model/load-balancing/outside-balancer.ts';
 import {
@@ -15,6 +15,7 @@ import type {
   Link,
   Topology,
 } from '../../design/model/topology.ts';
+import { domainsNeededBy } from '../../design/graph/lost-with.ts';
 
 /**
  * This file has the intermediate designs between the running and the target design. Elements that
@@ -247,8 +248,11 @@ export function withoutUnusedDomains(now: Topology, goal: Topology): Topology {
   });
   const index = indexTopology(now);
   const used = new Set(goal.failureDomains.map(({ id }) => id));
-  for (const place of [...served, ...hosts.map(({ failureDomain }) => failureDomain)]) {
-    for (const { id } of domainChain(index, place)) used.add(id);
+  for (const place of [
+    ...served,
+    ...hosts.flatMap(({ failureDomain, storage }) => [failureDomain, storage]),
+  ]) {
+    for (const { id } of domainsNeededBy(index, place)) used.add(id);
   }
   return { ...now, hosts, failureDomains: now.failureDomains.filter(({ id }) => used.has(id)) };
 }

@@ -57,6 +57,7 @@ const ways: Readonly<Record<CommandType, RequestedChanges | string>> = {
   remove: { remove: ['etcd:etcd-1'] },
   rename: { set: { 'lb-1.name': 'edge' } },
   'update-element': { do: ['learner name=master-3'] },
+  'set-storage': { set: { 'master-1.storage': 'san-a' } },
   'update-settings': { do: ['addresses network=10.20.0.0/24'] },
   'move-host': { do: ['move name=lb-1 to=zone-c'] },
   'move-failure-domain': { do: ['move name=zone-c'] },

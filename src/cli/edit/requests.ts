@@ -11,6 +11,7 @@ import { resolveLocationOrHost } from '../names.ts';
 import { idOfElementName, elementsByNameOrKind } from './element-names.ts';
 import { trustedText } from './voice.ts';
 import { waiverRequests } from './waiver-requests.ts';
+import { locationsIn } from '../../design/model/storage.ts';
 
 const texts = localizedTexts({
   unknown: 'Unknown edit. Known: {known}.',
@@ -116,11 +117,11 @@ function parseNameInLocation(index: TopologyIndex, text: string) {
 }
 
 function locationNamed(index: TopologyIndex, name: string): string {
-  const { failureDomains } = index.topology;
+  const locations = locationsIn(index.topology);
   if (elementsByNameOrKind(index, name).length === 0 && !name.includes(':'))
     refuseCommand(texts.noLocation, {
       name,
-      known: failureDomains.slice(0, 30).map((each) => each.name),
+      known: locations.slice(0, 30).map((each) => each.name),
     });
   const id = resolveLocationOrHost(index, name);
   return index.domains.has(id) ? id : refuseCommand(texts.location, { name });

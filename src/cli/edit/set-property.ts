@@ -19,6 +19,7 @@ import { withNewValueAt, withValueAt } from './document-path.ts';
 import { idOfElementName, propertyOwners } from './element-names.ts';
 import { mapStringsDeep, propertyJsonSchema, schemaTypeText } from './value-shape.ts';
 import { trustedText, type Voice } from './voice.ts';
+import { locationsIn } from '../../design/model/storage.ts';
 
 const texts = localizedTexts({
   set: '--set {text}: use NAME.property=value.',
@@ -38,6 +39,7 @@ export const fieldsWithPlaceIds: ReadonlySet<string> = new Set([
   'failureDomain',
   'host',
   'parent',
+  'through',
   'zones',
   'from',
   'to',
@@ -126,6 +128,8 @@ export function commandForSetting(
   if (alike.length > 1) refuse(texts.several, { path, ids: alike.map((each) => each.element.id) });
   if (newName !== undefined)
     return { type: 'rename', id, name: newName, also: componentsNamedAfterHost(index, id) };
+  if (owner === 'host' && key === 'storage' && (given === null || typeof given === 'string'))
+    return { type: 'set-storage', hosts: [id], name: given ?? undefined };
   const cluster = index.clusters.get(id);
   // Changing etcd's `placement` also moves its members and links, as in the inspector.
   if (cluster && key === 'placement' && given !== cluster.placement) {
@@ -140,8 +144,9 @@ export function commandForSetting(
  * names.
  */
 function locationOrHostId(index: TopologyIndex, name: string): string {
-  const { failureDomains, hosts } = index.topology;
-  const [only, another] = [...failureDomains, ...hosts].filter((each) => each.name === name);
+  const [only, another] = [...locationsIn(index.topology), ...index.topology.hosts].filter(
+    (each) => each.name === name,
+  );
   return only !== undefined && another === undefined ? only.id : resolveLocationOrHost(index, name);
 }
 

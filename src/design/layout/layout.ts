@@ -14,6 +14,7 @@ import {
   stackLocationsHeight,
 } from './metrics.ts';
 import { boundsOf, type Rect } from './rect.ts';
+import { locationsIn } from '../model/storage.ts';
 
 export type ShapeKind = 'failure-domain' | 'host' | 'stack' | 'component' | 'endpoint';
 
@@ -78,8 +79,10 @@ const kindOrder: readonly Component['kind'][] = [
  * would add no information.
  */
 export function onlyRegion(index: TopologyIndex): FailureDomain | undefined {
-  const { failureDomains, hosts } = index.topology;
-  const roots = failureDomains.filter(({ parent }) => !index.domains.has(parent ?? ''));
+  const { hosts } = index.topology;
+  const roots = locationsIn(index.topology).filter(
+    ({ parent }) => !index.domains.has(parent ?? ''),
+  );
   const [region] = roots;
   if (roots.length !== 1 || region?.kind !== 'region') return undefined;
   const placed = hosts.every(({ failureDomain }) => index.domains.has(failureDomain ?? ''));

@@ -1,4 +1,5 @@
 import { emptyTopology, type Topology } from './topology.ts';
+import { locationsIn } from './storage.ts';
 
 /** A copied part of a design, to be pasted into the same design or another one. */
 export interface CopiedPart {
@@ -19,10 +20,10 @@ export function emptyCopiedPart(name: string): CopiedPart {
 
 /** Ids of the top-level elements of a part: the shapes that a paste places. */
 export function copiedTopLevelIds({ topology, carriers }: CopiedPart): readonly string[] {
-  const { failureDomains, hosts, endpoints } = topology;
+  const { hosts, endpoints } = topology;
   return [
     ...endpoints.map(({ id }) => id),
-    ...failureDomains.flatMap(({ id, parent }) => (parent === undefined ? [id] : [])),
+    ...locationsIn(topology).flatMap(({ id, parent }) => (parent === undefined ? [id] : [])),
     ...hosts.flatMap(({ id, failureDomain }) =>
       failureDomain === undefined || carriers.includes(id) ? [id] : [],
     ),

@@ -1,6 +1,7 @@
 import { devicesIn } from './load-balancing/devices.ts';
 import { idsIn } from './ids.ts';
 import type { DesignNote, Topology } from './topology.ts';
+import { locationsIn } from './storage.ts';
 
 /** The reserved note id under which `metadata.description` is shown as a note. */
 export const descriptionNoteId = 'metadata:description';
@@ -18,8 +19,11 @@ export function notesInDesign(topology: Topology): readonly DesignNote[] {
 }
 
 export function canHaveNote(topology: Topology, id: string): boolean {
-  const { hosts, failureDomains } = topology;
-  return idsIn(hosts).has(id) || idsIn(failureDomains).has(id) || devicesIn(topology).has(id);
+  return (
+    idsIn(topology.hosts).has(id) ||
+    idsIn(locationsIn(topology)).has(id) ||
+    devicesIn(topology).has(id)
+  );
 }
 
 /**

@@ -6,7 +6,7 @@ import type { PropertyOwner } from '../../design/model/properties/registry.ts';
 import type {
   ComponentKind,
   EndpointKind,
-  FailureDomainKind,
+  LocationKind,
   Topology,
 } from '../../design/model/topology.ts';
 import type { Assessment } from './assessment.ts';
@@ -19,7 +19,7 @@ import type { Simulation } from './simulation.ts';
 
 /** What a palette entry adds to the design. */
 export type PaletteItem =
-  | { readonly make: 'failure-domain'; readonly kind: FailureDomainKind }
+  | { readonly make: 'failure-domain'; readonly kind: LocationKind }
   | { readonly make: 'host' }
   | { readonly make: 'component'; readonly kind: ComponentKind }
   | { readonly make: 'endpoint'; readonly kind: EndpointKind };

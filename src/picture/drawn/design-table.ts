@@ -11,7 +11,7 @@ import {
   buildPictureColumns,
   columnDomainFinder,
   regionsEnclosingColumns,
-  subnetsInPicture,
+  captionsInPicture,
 } from './columns.ts';
 import { endpointBarOf, targetWithoutEndpoint, noEndpointBar } from './endpoints.ts';
 import { requestFlowsOf, type RequestFlow } from './flows.ts';
@@ -97,7 +97,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
   );
   const around = regionsEnclosingColumns(columns);
   const regionSubnets = new Map(
-    around.map((each) => [each.id, subnetsInPicture(index, each, options)]),
+    around.map((each) => [each.id, captionsInPicture(index, each, options)]),
   );
   const hasRegionFrames =
     around.length > 1 || regionFrame || [...regionSubnets.values()].flat().length > 0;

@@ -5,6 +5,7 @@ import { domainsOfKind } from '../../design/graph/domains.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { unbuildableOf } from '../judge/judge.ts';
+import { locationsIn } from '../../design/model/storage.ts';
 
 /**
  * Applies the fix of each part that the provider or the installer cannot build. If a fix adds the
@@ -15,7 +16,7 @@ export function withBuildableParts(design: Topology): Topology {
   const index = indexTopology(design);
   const draft = new DesignDraft(index);
   const hasZones = domainsOfKind(index, 'zone').length > 0;
-  const mayAddZones = hasZones || design.failureDomains.length === 0;
+  const mayAddZones = hasZones || locationsIn(design).length === 0;
   for (const { fix, messageId } of unbuildableOf(index))
     if (fix !== undefined && (mayAddZones || messageId !== 'zones')) replayDraft(fix)(draft);
   const [zone] = hasZones ? [] : domainsOfKind(draft.index, 'zone');

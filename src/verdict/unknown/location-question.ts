@@ -12,6 +12,7 @@ import { endpointLocationIds } from '../../design/model/load-balancing/outside-b
 import type { FailureDomain } from '../../design/model/topology.ts';
 import type { UnknownFact } from '../../design/model/provenance/unknown-facts.ts';
 import type { Definition, FurtherAnswer } from './definition.ts';
+import { locationsIn } from '../../design/model/storage.ts';
 
 const inLocation = localizedTexts({
   question: 'In which {kind} {count|is|are} {names}?',
@@ -72,7 +73,7 @@ export function hostsPossiblyIn(
 ): readonly string[] {
   const group = unplacedGroups(index).find(([{ whole }]) => whole.id === element) ?? [];
   const asked = new Set(group.map(({ whole }) => whole.id));
-  const places = index.topology.failureDomains.filter((place) =>
+  const places = locationsIn(index.topology).filter((place) =>
     domainChain(index, place.id).some(({ id }) => locations.includes(id)),
   );
   const all = unplacedHosts(index);

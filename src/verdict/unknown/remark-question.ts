@@ -14,6 +14,7 @@ import {
   type OpenCell,
   type PlaceKind,
 } from './cell-locations.ts';
+import { locationsIn } from '../../design/model/storage.ts';
 
 const serviceTexts = localizedTexts({
   question: 'The list says “{values}”. {count|Is|Are} {names} in service?',
@@ -50,7 +51,7 @@ export function remarkQuestion(
   const other = [...hostsOf(index, apiComponents(index)), ...index.topology.hosts].find(
     (host) => !hosts.includes(host) && mentionsName(remark, host.name),
   );
-  const locations = index.topology.failureDomains.filter(
+  const locations = locationsIn(index.topology).filter(
     ({ name, kind }) =>
       mentionsName(remark, name) &&
       hosts.some((host) => hostLocationOfKind(index, host, kind)?.name !== name),

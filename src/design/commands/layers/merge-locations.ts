@@ -2,11 +2,11 @@ import { devicesOf } from '../../model/load-balancing/devices.ts';
 import type { DesignDraft } from '../draft.ts';
 
 /**
- * Merges the location `goes` into `stays`, with its hosts, inner domains, notes and network
+ * Merges the location `goes` into `stays`, with its hosts, inner domains, storage, lines, notes and network
  * settings.
  */
 export function mergeLocations(draft: DesignDraft, stays: string, goes: string): void {
-  const { topology, domainsIn } = draft.index;
+  const { topology, domainsIn, domainsBehind } = draft.index;
   const { hosts, endpoints, network, notes = [] } = topology;
   const mergedId = (id: string): string => (id === goes ? stays : id);
   for (const { id, failureDomain } of [...hosts, ...endpoints.flatMap(devicesOf)]) {
@@ -14,6 +14,10 @@ export function mergeLocations(draft: DesignDraft, stays: string, goes: string):
   }
   for (const { id } of domainsIn.get(goes) ?? []) {
     draft.run({ type: 'move-failure-domain', domain: id, parent: stays });
+  }
+  for (const { id, kind } of domainsBehind.get(goes) ?? []) {
+    if (kind === 'storage') draft.run({ type: 'move-failure-domain', domain: id, parent: stays });
+    else if (id !== stays) draft.patch('failureDomains', id, { through: stays });
   }
   for (const each of endpoints) {
     if (each.kind === 'cloud-lb' && each.zones.includes(goes))

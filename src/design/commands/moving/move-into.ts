@@ -5,6 +5,7 @@ import { message, type Localized } from '../../model/message.ts';
 import type { Command } from '../command.ts';
 import { subtreeNestingProblem } from './nesting.ts';
 import { planComponentMove } from './plan-component-move.ts';
+import { locationsIn } from '../../model/storage.ts';
 
 const several: Localized = { en: 'Move {count} elements' };
 
@@ -69,13 +70,13 @@ export function validMoveTargets(
   ids: readonly string[],
 ): readonly (string | null)[] {
   const index = withDeviceCards(given);
-  const { failureDomains, hosts } = withoutDeviceCards(index).topology;
+  const { hosts } = withoutDeviceCards(index).topology;
   const movable = ids.filter(
     (id) => index.components.has(id) || index.hosts.has(id) || index.domains.has(id),
   );
   if (movable.length === 0) return [];
   const onlyComponents = movable.every((id) => index.components.has(id));
-  const places = [null, ...failureDomains.map(({ id }) => id)];
+  const places = [null, ...locationsIn(index.topology).map(({ id }) => id)];
   return [...places, ...(onlyComponents ? hosts.map(({ id }) => id) : [])].filter(
     (place) =>
       movable.some((id) => parentElementIdOf(index, id) !== place) &&

@@ -3,10 +3,12 @@ import { emptyCopiedPart, type CopiedPart } from '../../model/copied-part.ts';
 import { notesInDesign, withDesignNotes } from '../../model/notes.ts';
 import { mapEndpointLocations } from '../../model/load-balancing/outside-balancer.ts';
 import { hasHolders, isOutsideBalancer } from '../../model/schema/endpoint-traits.ts';
+import { locationsIn } from '../../model/storage.ts';
 
 /**
  * Copies the selection as a part: domains and hosts with their contents, components with their
- * host, etcd clusters with their members, and the links and memberships between all of these.
+ * host, etcd clusters with their members, and the links and memberships between all of these. The
+ * part also has the storage of its hosts.
  */
 export function copySelectedElements(
   index: TopologyIndex,
@@ -15,7 +17,7 @@ export function copySelectedElements(
   const { topology } = index;
   const selected = new Set(selection);
   const domains = new Set(
-    topology.failureDomains.flatMap(({ id }) =>
+    locationsIn(topology).flatMap(({ id }) =>
       domainChain(index, id).some((domain) => selected.has(domain.id)) ? [id] : [],
     ),
   );
@@ -40,6 +42,8 @@ export function copySelectedElements(
     ...components.map(({ id }) => id),
     ...topology.endpoints.flatMap(({ id }) => (selected.has(id) ? [id] : [])),
   ]);
+  for (const { id, storage } of topology.hosts)
+    if (storage !== undefined && kept.has(id)) kept.add(storage);
   const partial: string[] = [];
   const etcdClusters = topology.etcdClusters.flatMap((cluster) => {
     const members = cluster.members.filter(({ component }) => kept.has(component));
@@ -58,10 +62,11 @@ export function copySelectedElements(
       ...withDesignNotes(emptyCopiedPart(topology.metadata.name).topology, notes),
       failureDomains: topology.failureDomains
         .filter(({ id }) => kept.has(id))
-        .map((domain) => withoutUncopiedParent(domain, 'parent', kept)),
+        .map((domain) => withoutUncopiedReference(domain, 'parent', kept))
+        .map((domain) => withoutUncopiedReference(domain, 'through', kept)),
       hosts: topology.hosts
         .filter(({ id }) => kept.has(id))
-        .map((host) => withoutUncopiedParent(host, 'failureDomain', kept)),
+        .map((host) => withoutUncopiedReference(host, 'failureDomain', kept)),
       components,
       etcdClusters,
       endpoints: topology.endpoints
@@ -79,7 +84,7 @@ export function copySelectedElements(
   };
 }
 
-function withoutUncopiedParent<T extends object, K extends keyof T & string>(
+function withoutUncopiedReference<T extends object, K extends keyof T & string>(
   element: T,
   key: K,
   kept: ReadonlySet<string>,

@@ -7,6 +7,7 @@ import type { Topology } from '../../model/topology.ts';
 import type { Command } from '../command.ts';
 import { copySelectedElements, isEmptyCopy } from './copy-part.ts';
 import { nearestAllowedContainer } from './paste.ts';
+import { locationsIn } from '../../model/storage.ts';
 
 /** Where to paste a copied selection. */
 export interface PastePlace {
@@ -100,8 +101,8 @@ export function pastedTopLevelIds(before: Topology, after: Topology): readonly s
   const hadDevices = (endpoint: string): boolean =>
     before.endpoints.some(({ id, kind }) => id === endpoint && kind === 'external-lb');
   return [
-    ...after.failureDomains
-      .filter(isNew(before.failureDomains))
+    ...locationsIn(after)
+      .filter(isNew(locationsIn(before)))
       .filter((each) => existedBefore(each.parent)),
     ...after.hosts.filter(isNew(before.hosts)).filter((each) => existedBefore(each.failureDomain)),
     ...after.endpoints.filter(isNew(before.endpoints)),

@@ -7,6 +7,7 @@ import type { FailureDomain, FailureDomainKind } from '../../model/topology.ts';
 import { refuseCommand } from '../definition.ts';
 import { nestingProblem, subtreeNestingProblem } from '../moving/nesting.ts';
 import type { RequestEditor } from './request.ts';
+import { locationsIn } from '../../model/storage.ts';
 
 const texts = localizedTexts({
   elsewhere:
@@ -66,7 +67,7 @@ function findLocation(
   name: string,
   outer: string | undefined,
 ): string | undefined {
-  const all = editor.index.topology.failureDomains;
+  const all = locationsIn(editor.index.topology);
   const tests: readonly ((each: FailureDomain) => boolean)[] = [
     (each) => each.name === name,
     (each) => isSameLocation(each.name, name),

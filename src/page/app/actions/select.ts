@@ -1,11 +1,12 @@
-import { BoxSelect, Search } from 'lucide-react';
+import { BoxSelect, Database, Search } from 'lucide-react';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import { isNarrow } from '../../platform/react/narrow.ts';
-import type { Workspace } from '../../platform/react/workspace.tsx';
+import { type Workspace, topologyIndex } from '../../platform/react/workspace.tsx';
 import { shownPanelSize, panelWidth } from '../../store/open-panel.ts';
 import { withFirstPartitionSide } from '../../store/simulation.ts';
 import { content, opensDialog } from './action-helpers.ts';
 import { isReadOnly } from '../../store/mode.ts';
+import { locationsIn } from '../../../design/model/storage.ts';
 
 export const select = {
   'select-all': {
@@ -14,8 +15,29 @@ export const select = {
     needs: [content],
     run: ({ document, session }) => {
       // Components need no ids here, because selecting a host includes them.
-      const { failureDomains, hosts, endpoints } = document.getState().topology;
-      session.getState().select([...failureDomains, ...hosts, ...endpoints].map(({ id }) => id));
+      const { topology } = document.getState();
+      session
+        .getState()
+        .select(
+          [...locationsIn(topology), ...topology.hosts, ...topology.endpoints].map(({ id }) => id),
+        );
+    },
+  },
+  // Opens the field “Shared storage” of the selected hosts, or else of the first master.
+  'set-storage': {
+    icon: Database,
+    needs: [content],
+    run: ({ document, session }) => {
+      const { hosts, components, controlPlanes, topology } = topologyIndex(
+        document.getState().topology,
+      );
+      const { selection, select: choose, set } = session.getState();
+      const selected = [...selection]
+        .map((id) => components.get(id)?.host ?? id)
+        .filter((id) => hosts.has(id));
+      const first = controlPlanes[0]?.host ?? topology.hosts[0]?.id;
+      choose(selected.length > 0 || first === undefined ? selected : [first]);
+      set({ inspecting: true, askedSetting: { part: 'host', name: 'storage' } });
     },
   },
   'clear-selection': { shortcuts: ['Escape'], run: closeTopmost },

@@ -12,7 +12,7 @@ import {
   componentKinds,
   failureDomainKinds,
   type ComponentKind,
-  type FailureDomainKind,
+  type LocationKind,
 } from '../../../design/model/topology.ts';
 import { countCases } from '../../../testing/generators/count-cases.ts';
 import { topology } from '../../../testing/topology-builder.ts';
@@ -34,7 +34,7 @@ const arbitraryGesture = fc.record({
 });
 type Gesture = typeof arbitraryGesture extends fc.Arbitrary<infer Value> ? Value : never;
 
-function drawWithLocationKind(kind: FailureDomainKind, gestures: readonly Gesture[]): LineUser {
+function drawWithLocationKind(kind: LocationKind, gestures: readonly Gesture[]): LineUser {
   const user = new LineUser();
   for (const { action, layer, on } of gestures) {
     const { index } = user;
@@ -63,7 +63,7 @@ function dropCards(user: LineUser, ...kinds: ComponentKind[]): LineUser {
 }
 
 /** Drops a location on each of the named hosts. An empty name is the free canvas. */
-function dropLocations(user: LineUser, kind: FailureDomainKind, ...names: string[]): LineUser {
+function dropLocations(user: LineUser, kind: LocationKind, ...names: string[]): LineUser {
   for (const name of names) {
     const { failureDomains, hosts } = user.index.topology;
     const at = [...failureDomains, ...hosts].findIndex((each) => each.name === name);

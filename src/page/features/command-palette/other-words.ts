@@ -44,6 +44,7 @@ const otherNames: Readonly<Partial<Record<ActionId, readonly string[]>>> = {
   'show-glossary': ['terms', 'help', '帮助'],
   'switch-language': ['language', 'Chinese', 'English', '语言', '中文', '英文'],
   'paste-rows': ['Paste rows of a spreadsheet…', '粘贴电子表格行…'],
+  'set-storage': ['datastore', 'SAN', 'NAS', 'array', '数据存储', '阵列'],
   'quick-add': ['Add at the pointer…'],
   'duplicate-selection': ['Add another like this', '再添加一个相同的'],
   ungroup: ['Ungroup, keep what is inside', '取消分组（保留其中内容）'],

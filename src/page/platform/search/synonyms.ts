@@ -8,6 +8,8 @@ const synonyms: readonly (readonly [word: string, ...others: readonly string[]])
   ['master', 'control plane node', '主节点'],
   ['load balancer', 'proxy'],
   ['failure domain', 'place'],
+  ['storage', 'datastore', 'SAN', 'storage array'],
+  ['存储', '数据存储'],
   ['DNS name of the API', 'API endpoint', 'controlPlaneEndpoint'],
   ['Must survive', 'goal', 'profile'],
   ['必须承受', '可用性目标'],

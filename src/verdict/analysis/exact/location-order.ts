@@ -1,4 +1,5 @@
 import type { FailureModel } from '../structure/failure-model.ts';
+import { locationsIn } from '../../../design/model/storage.ts';
 
 /**
  * Returns the ids of the domains, hosts and components that the API needs, depth first, each
@@ -14,14 +15,18 @@ export function inLocationOrder({
   const order = new Set<string>();
   const enterHost = (host: string): void => {
     if (!matters.has(host)) return;
+    // A storage comes directly before its first host, which keeps the diagram small.
+    const storage = index.hosts.get(host)?.storage;
+    if (storage !== undefined) order.add(storage);
     order.add(host);
     for (const { id } of index.componentsOnHost.get(host) ?? []) if (matters.has(id)) order.add(id);
   };
   const isRoot = (parent: string | undefined): boolean =>
     parent === undefined || !domains.has(parent);
-  const roots = topology.failureDomains.filter(({ parent }) => isRoot(parent));
+  const locations = locationsIn(topology);
+  const roots = locations.filter(({ parent }) => isRoot(parent));
   // Domains in a cycle have no root, so they come last.
-  for (const { id: root } of [...roots, ...topology.failureDomains]) {
+  for (const { id: root } of [...roots, ...locations]) {
     // Not recursive, because a file may nest domains without limit.
     const open = [root];
     for (let id = open.pop(); id !== undefined; id = open.pop()) {

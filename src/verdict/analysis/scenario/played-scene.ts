@@ -11,6 +11,8 @@ export type ShapeFailure = 'failed' | 'dead' | 'unusable' | 'impaired';
 export type FailureReason =
   | 'failed'
   | 'above'
+  | 'line'
+  | 'disks'
   | 'stopped'
   | 'processes'
   | 'space'

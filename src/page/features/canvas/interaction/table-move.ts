@@ -14,6 +14,7 @@ import {
 import { isDevice } from '../../../../design/model/load-balancing/devices.ts';
 import { marginLabelX } from '../../../../picture/drawn/layer-labels.ts';
 import type { Moved } from './spot.ts';
+import { locationsIn } from '../../../../design/model/storage.ts';
 
 /** The domain that a host or domain is in. */
 export function enclosingDomainId(index: TopologyIndex, id: string): string | undefined {
@@ -126,10 +127,10 @@ function rowSiblingIds(
   id: string,
   domain: string | undefined,
 ): readonly string[] {
-  const { endpoints, hosts, failureDomains } = index.topology;
+  const { endpoints, hosts } = index.topology;
   if (index.endpoints.has(id)) return endpoints.map((each) => each.id);
   if (index.domains.has(id)) {
-    return failureDomains.flatMap((each) => (each.parent === domain ? [each.id] : []));
+    return locationsIn(index.topology).flatMap((each) => (each.parent === domain ? [each.id] : []));
   }
   const tierAt = (host: string) => layerOfHost(index, index.componentsOnHost.get(host));
   const tier = tierAt(id);

@@ -16,6 +16,7 @@ import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import type { Endpoint, Host, Link, Topology } from '../../../../design/model/topology.ts';
 import { membershipId } from '../../../../design/graph/connections.ts';
 import type { Mark } from './preview.ts';
+import { locationsIn } from '../../../../design/model/storage.ts';
 
 /** An element that moved. `from` is the id of the shape at its previous location. */
 export interface ComparedMove {
@@ -160,7 +161,7 @@ function layOutUnion(union: Topology, after: Topology): { index: TopologyIndex; 
   const index = indexTopology(union);
   const layout = layoutTopology(index);
   const there = new Set(
-    [...after.failureDomains, ...after.hosts, ...after.endpoints].map(({ id }) => id),
+    [...locationsIn(after), ...after.hosts, ...after.endpoints].map(({ id }) => id),
   );
   const shapes = [...layout.shapes.values()].filter(({ kind }) => kind !== 'component');
   const covered = shapes.filter(

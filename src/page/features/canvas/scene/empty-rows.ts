@@ -4,6 +4,7 @@ import type { Layout } from '../../../../design/layout/layout.ts';
 import type { Rect } from '../../../../design/layout/rect.ts';
 import { componentSchema, hostSchema } from '../../../../design/model/topology.ts';
 import { isUnknown } from '../../../../design/model/provenance/unknown-facts.ts';
+import { locationsIn } from '../../../../design/model/storage.ts';
 
 /** A layer without hosts, drawn as one placeholder for each host that it usually has. */
 export interface EmptyRow {
@@ -60,9 +61,9 @@ export function layoutWithEmptyRows(
 }
 
 function emptyLayers(index: TopologyIndex): readonly EmptyRow['kind'][] {
-  const { hosts, endpoints, failureDomains, layout, checks } = index.topology;
+  const { hosts, endpoints, layout, checks } = index.topology;
   // No placeholder rows if the design is empty or every shape has a manual position.
-  const shapes = [...endpoints, ...failureDomains, ...hosts];
+  const shapes = [...endpoints, ...locationsIn(index.topology), ...hosts];
   if (shapes.every(({ id }) => Object.hasOwn(layout, id))) return [];
   // Of the endpoints, only a VIP needs load balancers.
   const lacksFront =

@@ -28,9 +28,17 @@ export function hasSameLayout(a: Topology, b: Topology): boolean {
     listsMatch(
       a.failureDomains,
       b.failureDomains,
-      (one, two) => one.parent === two.parent && one.kind === two.kind && one.name === two.name,
+      (one, two) =>
+        one.parent === two.parent &&
+        one.kind === two.kind &&
+        one.name === two.name &&
+        one.through === two.through,
     ) &&
-    listsMatch(a.hosts, b.hosts, (one, two) => one.failureDomain === two.failureDomain) &&
+    listsMatch(
+      a.hosts,
+      b.hosts,
+      (one, two) => one.failureDomain === two.failureDomain && one.storage === two.storage,
+    ) &&
     listsMatch(
       a.components,
       b.components,

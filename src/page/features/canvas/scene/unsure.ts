@@ -3,6 +3,7 @@ import type { Layout } from '../../../../design/layout/layout.ts';
 import { boundsOf, type Rect } from '../../../../design/layout/rect.ts';
 import type { Component, Host } from '../../../../design/model/topology.ts';
 import { isUnknown } from '../../../../design/model/provenance/unknown-facts.ts';
+import { locationsIn } from '../../../../design/model/storage.ts';
 
 /**
  * A placeholder for hosts or zones that may exist, but that neither an imported file nor the user
@@ -76,7 +77,7 @@ export function layoutWithUnconfirmed<Laid extends { readonly layout: Layout }>(
   );
   if (
     isUnknown(topology, 'zones') &&
-    index.domains.size === 0 &&
+    locationsIn(index.topology).length === 0 &&
     cards.length > 0 &&
     isColumn !== true
   ) {
