@@ -4,6 +4,7 @@ import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
 import { hasAddress, isOutsideBalancer } from '../../model/schema/endpoint-traits.ts';
 import type { Host, ComponentKind } from '../../model/topology.ts';
 import { exportedTableFields, placeFields, type TableField } from './words.ts';
+import { isLocation } from '../../model/storage.ts';
 
 /**
  * Returns elements as tab-separated rows for a spreadsheet, below a header row. Only failure
@@ -32,7 +33,8 @@ function tableRowOfElement(
   const joinNonExamples = (values: readonly string[]): string =>
     values.filter((each) => !isExample(index.topology, each)).join(', ');
   const domain = index.domains.get(id);
-  if (domain !== undefined) {
+  // A row with the role “storage” would be read as a host.
+  if (domain !== undefined && isLocation(domain)) {
     return { name: domain.name, role: domain.kind, ...locationCells(index, domain.parent) };
   }
   const endpoint = index.endpoints.get(id);
@@ -47,10 +49,12 @@ function tableRowOfElement(
   const component = index.components.get(id);
   const host = index.hosts.get(component?.host ?? id);
   if (host === undefined) return undefined;
+  const storage = index.domains.get(host.storage ?? '')?.name;
   const at: Row = {
     address: joinNonExamples(host.addresses),
     ...(holders.has(host) && { interface: joinNonExamples([host.interface]) }),
     ...locationCells(index, host.failureDomain),
+    ...(storage !== undefined && { storage }),
   };
   if (component === undefined) {
     const roles = index.componentsOnHost.get(host.id)?.map(({ kind }) => roleOf(kind)) ?? ['host'];
