@@ -1,30 +1,36 @@
 import { newStorageId } from '../../model/storage.ts';
-import { isRecord } from '../../model/utils/is-record.ts';
+import { isRecord, type Fields } from '../../model/utils/is-record.ts';
 import { locationKey } from '../../model/wording/location-name.ts';
-
-type Raw = Readonly<Record<string, unknown>>;
 
 /**
  * Turns the names in `hosts[].storage` into failure domains of the kind `storage`, and moves
  * `redundantStorage` there. Leaves a malformed document as it is, for the schema to reject.
  */
-export function withStorageElements(document: Raw): Raw {
-  const { hosts, failureDomains = [] } = document;
+export function withStorageElements(document: Fields): Fields {
+  const { hosts, components, failureDomains = [] } = document;
   if (!Array.isArray(hosts) || !Array.isArray(failureDomains)) return document;
   const stating = hosts.filter(statesStorage);
   if (stating.length === 0) return document;
   const used = idsInDocument(document);
+  const ofApi = new Set(
+    [components]
+      .flat()
+      .map((each) => isRecord(each) && each['kind'] !== 'worker' && each['host']) as unknown[],
+  );
   const arrays = new Map<string, { id: string; name: string; stated: unknown[] }>();
   const migrated = hosts.map((host: unknown) => {
     if (!statesStorage(host)) return host;
-    const { storage, redundantStorage, ...rest } = host;
+    const { redundantStorage, ...rest } = host;
+    const { storage, ...withLocalDisks } = rest;
     const name = typeof storage === 'string' ? storage.trim() : '';
-    if (name === '') return rest;
+    if (name === '') return withLocalDisks;
     const key = locationKey(name);
     const array = arrays.get(key) ?? { id: newStorageId(name, used), name, stated: [] };
     arrays.set(key, array);
     used.add(array.id);
-    array.stated.push(redundantStorage);
+    // A worker that states nothing did not make the verdict ask again.
+    if (redundantStorage !== undefined || ofApi.has(host['id']))
+      array.stated.push(redundantStorage);
     return { ...rest, storage: array.id };
   });
   const added = Array.from(arrays.values(), ({ id, name, stated }) => ({
@@ -36,7 +42,7 @@ export function withStorageElements(document: Raw): Raw {
   return { ...document, hosts: migrated, failureDomains: [...failureDomains, ...added] };
 }
 
-function statesStorage(host: unknown): host is Raw {
+function statesStorage(host: unknown): host is Fields {
   if (!isRecord(host)) return false;
   const { storage } = host;
   return storage === undefined ? 'redundantStorage' in host : typeof storage === 'string';
@@ -44,14 +50,16 @@ function statesStorage(host: unknown): host is Raw {
 
 /**
  * Combines the `redundantStorage` of an array's hosts. `true` meant that the array survives the loss
- * of any device or location. A host that states nothing, such as a worker, does not contradict that.
+ * of any device or location.
  */
-function redundancyOf(stated: readonly unknown[]): Raw {
+function redundancyOf(stated: readonly unknown[]): Fields {
   if (stated.includes(false)) return { redundant: false };
-  return stated.includes(true) ? { redundant: true, stretched: true } : {};
+  return stated.length > 0 && stated.every((each) => each === true)
+    ? { redundant: true, stretched: true }
+    : {};
 }
 
-function idsInDocument(document: Raw): Set<string> {
+function idsInDocument(document: Fields): Set<string> {
   const entries: unknown[] = Object.values(document).flat();
   return new Set(entries.flatMap((each) => (isRecord(each) ? String(each['id']) : [])));
 }

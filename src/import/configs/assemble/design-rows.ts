@@ -6,7 +6,6 @@ import type { FileLine } from '../facts.ts';
 import type { Evidence } from './evidence.ts';
 import { pickLocationFact } from './host-location.ts';
 import { fileLinesMessage } from './merged-notes.ts';
-import { newStorageId, storageNamed } from '../../../design/model/storage.ts';
 
 const implied: Localized = { en: 'Inferred from the other files.' };
 
@@ -61,19 +60,5 @@ export class DesignRows extends ElementRows {
       }
     }
     return parent;
-  }
-
-  /** Returns the id of the storage that a file names for a host. A missing storage is created. */
-  ensureStorage(facts: Evidence['machines']): string | undefined {
-    const fact = facts.find(({ storage }) => storage !== undefined);
-    const name = fact?.storage;
-    if (fact === undefined || name === undefined) return undefined;
-    const { failureDomains } = this.rows;
-    const known = storageNamed(failureDomains, name);
-    if (known !== undefined) return known.id;
-    const id = newStorageId(name, new Set(failureDomains.map((each) => each.id)));
-    failureDomains.push({ id, kind: 'storage', name });
-    this.recordElement(id, name, 'storage', [fact.at]);
-    return id;
   }
 }
