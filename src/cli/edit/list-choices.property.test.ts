@@ -213,9 +213,8 @@ it.each(['ds01', 'synology'])('reads a column with %s as shared storage', async 
     'Hypervisor,Datastore',
     [1, 2, 3].map((n) => `esx${n},${name}`),
   );
-  const id = 'column:Datastore:storage';
-  expect(verdictColourOf(await designFromHostList(text, id))).toBe('amber');
-  expect(verdictColourOf(await designFromHostList(text, id, 'storage:host-1:no'))).toBe('red');
+  expect(verdictColourOf(await designFromHostList(text))).toBe('amber');
+  expect(verdictColourOf(await designFromHostList(text, `storage:storage-${name}:no`))).toBe('red');
 });
 
 const mastersCsv = (count: number): string =>
@@ -359,11 +358,11 @@ it('takes no local disk for shared storage', async () => {
     'local-lvm',
     'local-esx01',
   ]);
-  const { hosts } = await designFromHostList(text, 'column:Datastore:storage');
+  const { hosts } = await designFromHostList(text);
   expect(hosts.flatMap(({ storage }) => storage ?? [])).toEqual([
-    'nas.local',
-    'nas.local',
-    'local-esx01',
+    'storage-naslocal',
+    'storage-naslocal',
+    'storage-localesx01',
   ]);
 });
 

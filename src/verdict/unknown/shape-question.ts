@@ -12,6 +12,8 @@ export const shapeAnswers = localizedTexts({
   rack: 'A rack',
   zone: 'A zone',
   storage: 'Shared storage',
+  power: 'A power domain',
+  switch: 'A switch',
 });
 
 /** The texts of the question about an unused column, if that column is a shape of a diagram. */

@@ -49,7 +49,9 @@ function tableRowOfElement(
   const component = index.components.get(id);
   const host = index.hosts.get(component?.host ?? id);
   if (host === undefined) return undefined;
-  const storage = index.domains.get(host.storage ?? '')?.name;
+  // An empty cell below a storage could be a merged one.
+  const storage =
+    index.domains.get(host.storage ?? '')?.name ?? (index.hostsOn.size > 0 ? 'local' : undefined);
   const at: Row = {
     address: joinNonExamples(host.addresses),
     ...(holders.has(host) && { interface: joinNonExamples([host.interface]) }),

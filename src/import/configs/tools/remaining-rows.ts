@@ -4,6 +4,7 @@ import type { CloudLoadBalancer, Topology } from '../../../design/model/topology
 import { withLeftOut } from '../../left-out.ts';
 import type { LocatedReading } from '../facts.ts';
 import { recordUnclearCells } from './table-columns.ts';
+import { withSharedColumns } from '../../../design/commands/table/shared-columns.ts';
 
 /**
  * Applies the rows of a host list that gave no fact, such as an empty zone, and records unclear
@@ -20,8 +21,9 @@ export function applyRemainingTableRows(
     .filter((each) => each.kind === 'cloud-lb')
     .filter(({ id }) => !design.endpoints.some((each) => each.id === id));
   const linked = added.reduce(forwardToLoadBalancers, after);
+  const shared = withSharedColumns(linked, reading.list);
   return withLeftOut(
-    recordUnclearCells(added.reduce(recordUnknownMasterAccess, linked), reading.list, place),
+    recordUnclearCells(added.reduce(recordUnknownMasterAccess, shared), reading.list, place),
     lost.map(({ name: about }) => ({ kind: 'row', place, about })),
   );
 }

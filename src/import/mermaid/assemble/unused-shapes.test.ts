@@ -43,6 +43,8 @@ describe('a shape that the import did not use', () => {
       'A hypervisor',
       'A rack',
       'Shared storage',
+      'A power domain',
+      'A switch',
     ]);
   });
 
