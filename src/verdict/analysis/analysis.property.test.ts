@@ -16,6 +16,7 @@ import { computeVerdict } from './compute-verdict.ts';
 import { evaluateScenario } from './evaluate.ts';
 import { controlPlaneProcesses } from './structure/units.ts';
 import type { ClusterState, Scenario } from './verdict.ts';
+import { naiveReaches } from '../../testing/verdict/naive/routes.ts';
 
 /** Everything that can fail, in document order. */
 function idsThatCanFail(topology: Topology): string[] {
@@ -150,21 +151,6 @@ describe('evaluateScenario against the naive evaluator', () => {
 });
 
 describe('locations that are disconnected from each other', () => {
-  /** Whether a host is the location or inside it, found by following the parents. */
-  const isInside = (topology: Topology, host: string, place: string): boolean => {
-    let at = topology.hosts.find(({ id }) => id === host)?.failureDomain;
-    for (; at !== undefined && at !== place;) {
-      const domain = at;
-      at = topology.failureDomains.find(({ id }) => id === domain)?.parent;
-    }
-    return host === place || at === place;
-  };
-  const isCut = (topology: Topology, [a, b]: string[], x: string, y: string): boolean => {
-    const [xa, ya] = [isInside(topology, x, a!), isInside(topology, y, a!)];
-    if (b === undefined) return xa !== ya;
-    const [xb, yb] = [isInside(topology, x, b), isInside(topology, y, b)];
-    return ((xa && yb) || (xb && ya)) && !(xa && xb && ya && yb);
-  };
   const someCuts = fc.array(fc.tuple(fc.nat(20), fc.option(fc.nat(20), { freq: 4 })), {
     maxLength: 5,
   });
@@ -184,8 +170,7 @@ describe('locations that are disconnected from each other', () => {
             .filter(([a, b]) => a !== b);
           const all = idsThatCanFail(topology);
           const failed = picks.map((pick) => all[pick % all.length]!);
-          const reaches = (x: string, y: string): boolean =>
-            !cuts.some((cut) => isCut(topology, cut, x, y));
+          const reaches = (x: string, y: string): boolean => naiveReaches(topology, cuts, x, y);
           const states = evaluateScenario(indexTopology(topology), { failed, cuts });
           if (states.length > 1) several += 1;
           expect(states.flatMap(({ hosts }) => hosts).toSorted()).toEqual(

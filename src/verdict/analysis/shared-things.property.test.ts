@@ -1,55 +1,52 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { indexTopology } from '../../../design/graph/topology-index.ts';
-import type { Topology } from '../../../design/model/topology.ts';
-import { arbitrarySoundDesign } from '../../../testing/generators/arbitrary-design.ts';
-import { naiveClusterState } from '../../../testing/verdict/naive/evaluator.ts';
-import { configFaultsOf } from '../../conditions/stops.ts';
-import { computeVerdict } from '../compute-verdict.ts';
-import { failureModelOf } from '../structure/failure-model.ts';
-import { unavailabilityByDiagram } from './availability.ts';
-import { failureEventsOf } from './events.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { locationsIn } from '../../design/model/storage.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { twoRoomsAndOffice } from '../../testing/designs/two-rooms.ts';
+import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
+import { withStorageAndLines } from '../../testing/generators/arbitrary-sharing.ts';
+import { naiveClusterState, naiveStateForClient } from '../../testing/verdict/naive/evaluator.ts';
+import { naiveHostsWithoutDisks, naiveReaches } from '../../testing/verdict/naive/routes.ts';
+import { configFaultsOf } from '../conditions/stops.ts';
+import { computeVerdict } from './compute-verdict.ts';
+import { evaluateScenario } from './evaluate.ts';
+import { unavailabilityByDiagram } from './exact/availability.ts';
+import { failureEventsOf } from './exact/events.ts';
+import { failureModelOf } from './structure/failure-model.ts';
+import type { Scenario } from './verdict.ts';
 
-const picks = fc.array(fc.nat(1000), { minLength: 40, maxLength: 40 });
-
-/** Designs with two storage arrays anywhere, and with lines through any zone, even in a circle. */
-const sharingDesign = fc.tuple(arbitrarySoundDesign, picks).map(([design, numbers]) => {
-  const topology: Topology = structuredClone(design);
-  let at = 0;
-  const pick = <T>(some: readonly T[]): T | undefined =>
-    some[numbers[(at += 1) % numbers.length]! % (some.length + 1)];
-  const places = [...topology.failureDomains];
-  const zones = places.filter(({ kind }) => kind === 'zone');
-  for (const zone of zones) zone.through = pick([pick(zones)?.id]);
-  for (const id of ['san-1', 'san-2']) {
-    const parent = pick(places)?.id;
-    topology.failureDomains.push({ id, kind: 'storage', name: id, parent, redundant: false });
-  }
-  for (const host of topology.hosts) host.storage = pick(['san-1', 'san-2']);
-  return topology;
-});
+const rooms = twoRoomsAndOffice();
+/** With a zone without hosts, through which the lines of the others can lead. */
+const withHub: Topology = {
+  ...rooms,
+  failureDomains: [...rooms.failureDomains, { id: 'hub', kind: 'zone', name: 'hub' }],
+};
+const threeSites = fc.constantFrom(rooms, withHub);
+const designs = withStorageAndLines(fc.oneof(arbitrarySoundDesign, threeSites)).filter(
+  (design) => configFaultsOf(indexTopology(design)).length === 0,
+);
 
 const isDown = (topology: Topology, failed: readonly string[]): boolean =>
   !['available', 'degraded'].includes(naiveClusterState(topology, new Set(failed)).api);
 
-it('agrees with the naive evaluator on shared storage and lines', () => {
+it('agrees with the naive evaluator on single losses and on the probability of an outage', () => {
   fc.assert(
-    fc.property(sharingDesign, (topology) => {
+    fc.property(designs, (topology) => {
       const index = indexTopology(topology);
-      fc.pre(configFaultsOf(index).length === 0);
       const { single, tolerates } = computeVerdict(index);
-      for (const { id, state } of single)
-        expect(state.api).toBe(naiveClusterState(topology, new Set([id])).api);
-      for (const found of [tolerates.storage, tolerates.zone])
-        if (found?.counterExample) expect(isDown(topology, found.counterExample)).toBe(true);
+      expect(single.map(({ state }) => state.api)).toEqual(
+        single.map(({ id }) => naiveClusterState(topology, new Set([id])).api),
+      );
+      const examples = [tolerates.storage, tolerates.zone].flatMap((each) =>
+        each?.counterExample ? [each.counterExample] : [],
+      );
+      expect(examples.filter((failed) => !isDown(topology, failed))).toEqual([]);
 
       const plan = failureModelOf(index);
       const all = failureEventsOf(plan).filter(({ id }) => index.elements.has(id));
-      const isShared = ({ kind }: { kind: string }) => ['storage', 'zone'].includes(kind);
-      const chosen = [...all.filter(isShared), ...all.filter((each) => !isShared(each))].slice(
-        0,
-        8,
-      );
+      const rank = ({ kind }: { kind: string }) => (['storage', 'zone'].includes(kind) ? 0 : 1);
+      const chosen = all.toSorted((a, b) => rank(a) - rank(b)).slice(0, 7);
       const events = all.flatMap((each) =>
         chosen.includes(each) ? { ...each, unavailability: 0.3 } : [],
       );
@@ -61,6 +58,73 @@ it('agrees with the naive evaluator on shared storage and lines', () => {
       }
       expect(unavailabilityByDiagram(plan, events, 'api-writable', 1e6)).toBeCloseTo(expected, 12);
     }),
+    { numRuns: 25 },
+  );
+});
+
+it('agrees with the naive evaluator on cuts, for a client on any host', () => {
+  const someCuts = fc.array(fc.tuple(fc.nat(40), fc.option(fc.nat(40), { freq: 3 })), {
+    minLength: 1,
+    maxLength: 3,
+  });
+  let [withoutDisks, inCircles] = [0, 0];
+  fc.assert(
+    fc.property(
+      designs,
+      someCuts,
+      fc.array(fc.nat(), { maxLength: 1 }),
+      (topology, drawn, picks) => {
+        const locations = locationsIn(topology);
+        const places = [...locations, ...locations, ...topology.hosts].map(({ id }) => id);
+        const at = (n: number): string => places[n % places.length]!;
+        const cuts = drawn
+          .map(([a, b]) => (b === null ? [at(a)] : [at(a), at(b)]))
+          .filter(([a, b]) => a !== b);
+        const failed = picks.map(at);
+        const diskless = naiveHostsWithoutDisks(topology, cuts);
+        withoutDisks += Number(diskless.length > 0);
+        inCircles += Number(
+          locations.some((one) =>
+            locations.some(({ id, through }) => one.through === id && through === one.id),
+          ),
+        );
+        const hosts = topology.hosts.map(({ id }) => id);
+        const reached = new Map(
+          hosts.map((x) => [x, new Set(hosts.filter((y) => naiveReaches(topology, cuts, x, y)))]),
+        );
+        const reaches = (x: string, y: string): boolean =>
+          reached.get(x)?.has(y) ?? naiveReaches(topology, cuts, x, y);
+        for (const state of evaluateScenario(indexTopology(topology), { failed, cuts })) {
+          for (const client of state.hosts) {
+            const { api, up, usable } = naiveStateForClient(
+              topology,
+              new Set([...failed, ...diskless]),
+              { client, reaches },
+            );
+            expect([state.api, state.up, state.usableControlPlanes]).toEqual([api, up, usable]);
+          }
+        }
+      },
+    ),
     { numRuns: 100 },
+  );
+  expect(Math.min(withoutDisks, inCircles)).toBeGreaterThan(4);
+});
+
+it('treats a partition of zones like the cuts between its sides', () => {
+  const sides = fc.array(fc.boolean(), { minLength: 4, maxLength: 4 });
+  fc.assert(
+    fc.property(withStorageAndLines(threeSites), sides, (topology, isLeft) => {
+      const zones = locationsIn(topology).map(({ id }) => id);
+      const left = zones.filter((_, at) => isLeft[at]);
+      const cuts = left.flatMap((a) => zones.flatMap((b) => (left.includes(b) ? [] : [[a, b]])));
+      const apiByHosts = (scenario: Scenario) =>
+        evaluateScenario(indexTopology(topology), scenario)
+          .map(({ hosts, api }) => `${hosts.join()} ${api}`)
+          .toSorted();
+      expect(apiByHosts({ failed: [], partition: [left] })).toEqual(
+        apiByHosts({ failed: [], cuts }),
+      );
+    }),
   );
 });
