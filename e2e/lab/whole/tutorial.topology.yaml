@@ -29,6 +29,7 @@ failureDomains:
   - id: zone-3
     kind: zone
     name: ber
+    ownLines: true
 hosts:
   - id: host-1
     name: lb-1

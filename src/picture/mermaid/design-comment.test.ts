@@ -14,6 +14,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
 import { stripDesignComments } from '../../testing/imports/strip-design-comments.ts';
 import { designCommentLines, readDesignComment, appendDesignComment } from './design-comment.ts';
+import { publishableDesign } from '../../design/model/secrets/publishable-design.ts';
 
 function drawWithAndWithoutDesign(
   design: Topology,
@@ -34,7 +35,7 @@ it("restores any design from any view, without changing Mermaid's result", async
       expect(await flowchartOf(full.text)).toEqual(await flowchartOf(plain.text));
       const back = readDesignComment(full.text, 'x.mmd');
       if (back?.design.ok !== true) throw new Error('was not read');
-      expect(back.design.topology).toEqual(design);
+      expect(back.design.topology).toEqual(publishableDesign(design));
       expect(encodeTopology(back.design.topology)).toBe(encodeTopology(design));
       expect(back.drawn?.view).toBe(view);
       expect(stripDesignComments(full.text)).toBe(plain.text);

@@ -3,6 +3,17 @@ import type { Topology } from '../../design/model/topology.ts';
 
 const picks = fc.array(fc.nat(1000), { minLength: 40, maxLength: 40 });
 
+/** A storage for each id that `hosts` name. Only `san-2` is known to be not redundant. */
+export function arraysNamedBy(hosts: readonly { readonly storage: string | null }[]): object[] {
+  const ids = new Set(hosts.flatMap(({ storage }) => storage ?? []));
+  return Array.from(ids, (id) => ({
+    id,
+    kind: 'storage',
+    name: id.toUpperCase(),
+    ...(id === 'san-2' && { redundant: false }),
+  }));
+}
+
 /** Gives designs two storage arrays anywhere, and lines through any zone, even in a circle. */
 export function withStorageAndLines(designs: fc.Arbitrary<Topology>): fc.Arbitrary<Topology> {
   return fc.tuple(designs, picks).map(([design, numbers]) => {

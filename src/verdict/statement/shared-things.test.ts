@@ -54,7 +54,7 @@ it.each([undefined, true, false])(
 
 it('counts the loss of an array alone only if the array is not redundant', () => {
   const fatalWith = (redundant: boolean) =>
-    fatalLosses(twoRoomsAndOffice([0, 1, 2, 3], { stretched: true, redundant }));
+    fatalLosses(twoRoomsAndOffice([0, 1, 2, 3], { mirrored: true, redundant }));
   expect([fatalWith(true), fatalWith(false)]).toEqual([[], ['san']]);
 });
 

@@ -18,9 +18,10 @@ const empty = topology().build();
 
 describe('reading a table', () => {
   it.each(
-    [componentKindNames, failureDomainKindNames, endpointKindNames].flatMap(
-      Object.entries<Localized>,
-    ),
+    [componentKindNames, failureDomainKindNames, endpointKindNames]
+      .flatMap(Object.entries<Localized>)
+      // A row with the role “storage” is a host.
+      .filter(([kind]) => kind !== 'storage'),
   )('knows the name of the kind %s in every language', (kind, name) => {
     for (const language of languages) {
       expect(readRoles(inLanguage(name, language))).toEqual({ ok: true, roles: [kind] });

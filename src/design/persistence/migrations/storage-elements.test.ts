@@ -26,7 +26,7 @@ it('makes one storage of all spellings of a name', () => {
 });
 
 it.each([
-  [[true, true, undefined], { redundant: true, stretched: true }],
+  [[true, true, undefined], { redundant: true, mirrored: true }],
   [[true, undefined, true], {}],
   [[true, false, true], { redundant: false }],
 ])('combines the redundancy %j of two members and a worker', (stated, facts) => {

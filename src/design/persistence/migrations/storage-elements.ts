@@ -55,7 +55,7 @@ function statesStorage(host: unknown): host is Fields {
 function redundancyOf(stated: readonly unknown[]): Fields {
   if (stated.includes(false)) return { redundant: false };
   return stated.length > 0 && stated.every((each) => each === true)
-    ? { redundant: true, stretched: true }
+    ? { redundant: true, mirrored: true }
     : {};
 }
 

@@ -113,6 +113,7 @@ it('edits a host and its only component as one card, with one name', () => {
     'Name',
     'Address',
     'Zone',
+    'Shared storage',
     'Software',
     'Health check',
     'Note',

@@ -20,7 +20,7 @@ export function StorageControl(props: ControlProps): ReactElement {
   const index = usePositionFreeIndex();
   const edit = useEdit();
   const list = useId();
-  const { label, hint, layout } = useCommonFieldProps(props);
+  const { label, layout } = useCommonFieldProps(props);
   const [typed, setTyped] = useState<string>();
   const stored = commonValue(subject, name);
   const commit = (): void => {
@@ -31,7 +31,7 @@ export function StorageControl(props: ControlProps): ReactElement {
   return (
     <>
       <TextField
-        {...{ label, hint, layout, list }}
+        {...{ label, layout, list }}
         value={typed ?? index.domains.get(String(stored ?? ''))?.name ?? ''}
         placeholder={stored === null ? t('mixed') : words(property.empty ?? '')}
         maxLength={limits.name}
@@ -41,7 +41,9 @@ export function StorageControl(props: ControlProps): ReactElement {
       />
       <datalist id={list}>
         {domainsOfKind(index, 'storage').map((each) => (
-          <option key={each.id} value={each.name} />
+          <option key={each.id} value={each.name}>
+            {each.name}
+          </option>
         ))}
       </datalist>
     </>

@@ -13,7 +13,7 @@ import type { Scenario } from '../verdict.ts';
 type Cuts = Pick<Scenario, 'cuts' | 'partition'>;
 
 /** The id of the zone that is or contains a host or a domain. */
-export function zoneIdOf(index: TopologyIndex, id: string): string | undefined {
+function zoneAround(index: TopologyIndex, id: string): string | undefined {
   const failureDomain = index.hosts.get(id)?.failureDomain ?? id;
   return domainOfKind(index, { failureDomain }, 'zone')?.id;
 }
@@ -32,7 +32,7 @@ export function transitZones(index: TopologyIndex, from: string, to: string): st
 /** The zone of a host or domain, then the zone in which its only line ends, and so on. */
 function uplinksOf(index: TopologyIndex, id: string): string[] {
   const zones = new Set<string>();
-  let at = zoneIdOf(index, id);
+  let at = zoneAround(index, id);
   for (; at !== undefined && !zones.has(at); at = index.domains.get(at)?.through) zones.add(at);
   return [...zones];
 }
@@ -85,9 +85,9 @@ function partitionGroupOf(
 export function hostsCutFromDisks(index: TopologyIndex, scenario: Cuts): string[] {
   if (!scenario.cuts?.length && !scenario.partition?.length) return [];
   return [...index.hostsOn].flatMap(([storage, hosts]) => {
-    const home = zoneIdOf(index, storage);
+    const home = zoneAround(index, storage);
     return hosts.flatMap(({ id }) => {
-      const zone = zoneIdOf(index, id);
+      const zone = zoneAround(index, id);
       if (home === undefined || zone === undefined || zone === home) return [];
       const stops = [zone, ...transitZones(index, zone, home), home];
       return isRouteBroken(index, scenario, stops) ? id : [];

@@ -58,7 +58,7 @@ function Caption(caption: CaptionData): ReactElement {
         set({ inspecting: true });
       }}
     >
-      <kindIcons.storage size="1.1em" aria-hidden />
+      <kindIcons.storage size={14} aria-hidden />
       <span>{name}</span>
     </button>
   );

@@ -8,7 +8,7 @@ ruleTester(rule, {
       name: 'the array serves only its own zone',
       topology: twoRoomsBuilder([0, 2], { parent: 'a' }),
     },
-    { name: 'the array is stretched', topology: twoRoomsBuilder([0, 1], { stretched: true }) },
+    { name: 'the array is stretched', topology: twoRoomsBuilder([0, 1], { mirrored: true }) },
   ],
   invalid: [
     {

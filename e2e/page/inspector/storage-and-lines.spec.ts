@@ -1,0 +1,38 @@
+import { writeDocument } from '../../../src/design/persistence/write-document.ts';
+import { twoRoomsAndOffice } from '../../../src/testing/designs/two-rooms.ts';
+import { expect, test } from '../../support/fixtures.ts';
+
+test('an array and a line are stated in the inspector, and fail with their room', async ({
+  designer,
+}) => {
+  const { page, canvas, inspector, simulation, verdict } = designer;
+  await designer.openFiles({
+    name: 'rooms.topology.json',
+    content: writeDocument(twoRoomsAndOffice([1])),
+  });
+  await verdict.root.getByRole('button', { name: 'It reaches each' }).click();
+  await expect(verdict.sentence).not.toContainText('office has a line');
+
+  await designer.runCommand('set-storage');
+  const field = page.getByLabel('Shared storage', { exact: true });
+  await expect(field).toBeFocused();
+  await expect(page.locator('datalist option[value=san]')).toHaveCount(1);
+  await inspector.enter(field, 'san');
+  const captions = page.locator('[data-storage=san]');
+  await expect(captions).toHaveCount(2);
+
+  await captions.first().click();
+  await inspector.choose('failure-domain.parent', { name: 'a' });
+  await expect(verdict.sentence).toHaveText(/^Fails if a is lost/);
+  await page.getByRole('switch', { name: 'Stretched storage' }).click();
+  await expect(verdict.sentence).toHaveText(/^Survives/);
+
+  await canvas.select(canvas.shape('zone', 'office'));
+  await page.getByRole('combobox', { name: 'Network lines' }).click();
+  await page.getByRole('option', { name: 'Only through b' }).click();
+  await expect(canvas.shape('zone', 'office')).toContainText('via b');
+
+  await simulation.begin();
+  await captions.first().click();
+  await expect(page.locator('[data-storage=san][data-down]')).toHaveCount(2);
+});
