@@ -12,6 +12,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
+import { publishableDesign } from '../../design/model/secrets/publishable-design.ts';
 import { stripDesignComments } from '../../testing/imports/strip-design-comments.ts';
 import {
   designCommentLines,
@@ -46,7 +47,7 @@ it("restores any design from any view, without changing Mermaid's result", async
       expect(await flowchartOf(full.text)).toEqual(await flowchartOf(plain.text));
       const back = readDesignComment(full.text, 'x.mmd');
       if (back?.design.ok !== true) throw new Error('was not read');
-      expect(back.design.topology).toEqual(design);
+      expect(back.design.topology).toEqual(publishableDesign(design));
       expect(encodeTopology(back.design.topology)).toBe(encodeTopology(design));
       expect(back.drawn?.view).toBe(view);
       expect(stripDesignComments(full.text)).toBe(plain.text);

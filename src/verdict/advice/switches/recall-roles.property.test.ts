@@ -18,8 +18,6 @@ import { withoutFields } from './recall-settings.ts';
 const samples: Readonly<Record<string, readonly unknown[]>> = {
   interface: ['bond0', 'ens5'],
   ownMachine: [true, false],
-  storage: ['san-1', 'san-2'],
-  redundantStorage: [true, false],
   availability: [0.9, 0.999],
   cpus: [4, 16],
   memoryGiB: [8, 64],
@@ -45,9 +43,11 @@ const samples: Readonly<Record<string, readonly unknown[]>> = {
 const identity = ['id', 'kind', 'host', 'name', 'addresses', 'failureDomain', 'priority'];
 /** Only an import writes these. */
 const imported = ['faults', 'kubeadm'];
+/** These have a command of their own. */
+const references = ['storage'];
 
 const fieldsOf = ({ shape }: { shape: object }): string[] =>
-  Object.keys(shape).filter((each) => !identity.includes(each) && !imported.includes(each));
+  Object.keys(shape).filter((each) => ![...identity, ...imported, ...references].includes(each));
 const schemaOf = (kind: ComponentKind) =>
   componentSchema.def.options.find(({ shape }) => shape.kind.def.values[0] === kind)!;
 
@@ -68,6 +68,7 @@ function everythingAbout(design: Topology, name: string) {
   const ids = new Set([host, ...components].map(({ id }) => id));
   return {
     host: withoutFields(host, ['id']),
+    storage: index.domains.get(host.storage ?? ''),
     components: new Set(components.map((each) => withoutFields(each, ['id', 'host']))),
     links: new Set(
       design.links
@@ -104,6 +105,12 @@ it('gives a returning host everything that was typed for it', () => {
         for (const { id, host } of layer()) {
           draft.patch('hosts', host, valuesFor(hostSchema));
           draft.patch('components', id, valuesFor(schemaOf(kind)));
+          const name = draw(fc.constantFrom, undefined, 'san-1', 'san-2');
+          draft.run({ type: 'set-storage', hosts: [host], name });
+          if (name)
+            draft.patch('failureDomains', draft.index.hosts.get(host)!.storage!, {
+              redundant: happens(),
+            });
         }
         if (kind === 'load-balancer') draft.patch('components', lost.id, { priority: 150 });
         if (kind === 'control-plane' && happens())
