@@ -18,7 +18,7 @@ muc-wk-01\t10.40.2.31\tMUC\tWorker\tesx-muc-01
 muc-wk-02\t10.40.2.32\tMUC\tWorker\tesx-muc-02`;
 
 for (const front of ['dns', 'external'] as const) {
-  test(`three routed sites reach green and a zip in thirteen actions: ${front}`, async ({
+  test(`three routed sites reach green and a zip in fifteen actions: ${front}`, async ({
     designer,
   }) => {
     const { page, inspector, verdict } = designer;
@@ -48,6 +48,7 @@ for (const front of ['dns', 'external'] as const) {
           : designer.chooseBalancerOf(front));
       },
       ...(front === 'external' ? answer('By DNS (GSLB)') : []),
+      ...answer('It reaches each'),
       () => designer.press('show-hosts'),
       () =>
         inspector.enter(
@@ -62,7 +63,7 @@ for (const front of ['dns', 'external'] as const) {
     await expect(verdict.sentence).toHaveText('Survives any one host, hypervisor or zone');
     await expect(designer.files.state).toHaveText(label('files:state.ready'));
     const files = readZip(await bytesOf(await designer.files.downloadZip()));
-    expect(actions.length + 1).toBeLessThanOrEqual(13);
+    expect(actions.length + 1).toBeLessThanOrEqual(15);
     const order = [...files].find(([path]) => /network-team\.md$|\.zone$/.test(path))?.[1].text;
     expect(order).toContain('k8s.corp.test');
     expect(order).toContain(front === 'dns' ? '10.40.2.5' : 'GSLB');

@@ -10,7 +10,9 @@ test('an array and a line are stated in the inspector, and fail with their room'
     name: 'rooms.topology.json',
     content: writeDocument(twoRoomsAndOffice([1])),
   });
-  await verdict.root.getByRole('button', { name: 'It reaches each' }).click();
+  await expect(verdict.sentence).toContainText('office has a line');
+  await page.getByRole('button', { name: 'Answer…' }).click();
+  await page.getByRole('menuitem', { name: 'It reaches each' }).click();
   await expect(verdict.sentence).not.toContainText('office has a line');
 
   await designer.runCommand('set-storage');

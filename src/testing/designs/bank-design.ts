@@ -34,6 +34,7 @@ export const bankSettings = {
 export function bankDesign(): Topology {
   const builder = topology('Core banking').profile('production');
   for (const { name } of sites) builder.domain('zone', name);
+  builder.with(({ failureDomains }) => Object.assign(failureDomains[2]!, { ownLines: true }));
   return builder
     .stacked(5, { in: ['dc-north', 'dc-south', 'office', 'dc-north', 'dc-south'] })
     .workers(4, { in: ['dc-north', 'dc-south'] })
