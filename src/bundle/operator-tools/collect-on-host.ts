@@ -194,18 +194,28 @@ kubelet_server() {
     text=$(sed -nE 's|^[[:space:]]*"?server"?: *.?(https?://)([^ /]*@)?([][:alnum:].:_[-]+).*|server: \1\3|p' "$root$part" 2>/dev/null)
     if [ -n "$text" ]; then send "$part" "$text"; elif grep -qs server "$root$part"; then note "unread $part"; fi
 }
+# Whether HAProxy itself refuses these arguments. Its message stays here, because it can quote a secret.
+haproxy_refuses() {
+    # A static pod has its own HAProxy, and only the service has the values of variables.
+    [ -z "$haproxy" ] && [ "$(id -u)" = 0 ] && ! has "$text" '^[^#]*[$][{A-Za-z_]' || return 1
+    answer=$(timeout 30 haproxy -W -c "$@" 2>&1)
+    [ $? = 1 ] && has "$answer" '^\[ALERT\]' && ! has "$answer" 'Permission denied|not permitted'
+}
 haproxy_files() {
-    text= last=
-    for part in $(for path in $(words "$1"); do existing "$path" "$path/*.cfg"; done); do
+    text= last= paths=$(words "$1")
+    set --
+    for part in $(for path in $paths; do existing "$path" "$path/*.cfg"; done); do
         case $sent in *"$nl$part$nl"*) return ;; esac
         if [ -z "$last" ]; then first=$part; else text="$text$nl# Also loaded from $part:$nl"; fi
         text=$text$(text_of "$part") last=$part
+        set -- "$@" -f "$root$part"
     done
     [ -n "$last" ] || return 0
     send "$first" "$text"
     # HAProxy rejects a file whose last line is not ended, so the copy must show that.
     [ -z "$(tail -c 1 "$root$last")" ] || echo unended
     found haproxy
+    ! haproxy_refuses "$@" || note "rejected $first"
 }
 load_balancers() {
     for list in $(given haproxy -f) $haproxy; do haproxy_files "$list"; done

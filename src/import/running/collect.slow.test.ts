@@ -3,6 +3,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import { type Topology } from '../../design/model/topology.ts';
 import { bankDesign } from '../../testing/designs/bank-design.ts';
 import { FolderHosts, type Collected } from '../../testing/hosts/folder-hosts.ts';
+import { haproxyFile } from '../../testing/imports/imported.ts';
 import { withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { importConfigs, type GivenConfig } from '../configs/read-configs.ts';
@@ -85,6 +86,38 @@ describe('collect.sh', () => {
     expect(design.endpoints).toMatchObject([{ address: '10.0.0.10', check: 'load-balancer' }]);
     // keepalived compares only the first eight characters, so the two passwords count as equal.
     expect(notes).not.toMatch(/auth_pass/);
+  });
+
+  it.each([
+    ['[ALERT] config : parsing [haproxy.cfg:2] : unknown keyword hunter2', ['haproxy-rejects']],
+    ['[ALERT] config : Cannot open configuration file/directory : Permission denied', undefined],
+    ['timeout: failed to run command', undefined],
+    [undefined, undefined],
+  ])('stores a fault only if HAProxy itself refuses its config: %s', async (answer, kinds) => {
+    const files = {
+      '/proc/sys/kernel/hostname': 'edge-1\n',
+      '/etc/haproxy/haproxy.cfg': haproxyFile(),
+      ...(answer && { '/answers/haproxy': `${answer}\n` }),
+    };
+    hosts.addToHost('10.0.0.5', files, 'haproxy');
+    const got = hosts.runAndCollect('collect.sh', 'running', 'root@10.0.0.5');
+    expect(JSON.stringify(got)).not.toContain('hunter2');
+    const { design } = await importDesign(got.files);
+    expect(design.hosts[0]?.faults?.map(({ kind }) => kind)).toEqual(kinds);
+  });
+
+  it('names a node of k3s by its node-name, not by its hostname', async () => {
+    hosts.addToHost('10.0.0.11', {
+      '/proc/sys/kernel/hostname': 'vm-4711\n',
+      '/etc/rancher/k3s/config.yaml': 'cluster-init: true\nnode-name: alpha\nnode-ip: 10.0.0.11\n',
+    });
+    hosts.addToHost('10.0.0.21', {
+      '/proc/sys/kernel/hostname': 'vm-4712\n',
+      '/etc/rancher/k3s/config.yaml': 'server: https://10.0.0.11:6443\nnode-name: agent-1\n',
+    });
+    const got = hosts.runAndCollect('collect.sh', 'running', 'root@10.0.0.11', 'root@10.0.0.21');
+    const { design } = await importDesign(got.files);
+    expect(design.hosts.map(({ name }) => name)).toEqual(['alpha', 'agent-1']);
   });
 
   it('keeps different passwords different', async () => {

@@ -119,11 +119,13 @@ function parseConfigFiles(files: readonly GivenConfig[]) {
       if (!('read' in reader)) continue;
       const reading = reader.read(text, source.file);
       // Rejects a file with an unset variable, which would show as a false difference, or with a
-      // doubtful `http-check expect`, which could hide a real one.
+      // doubtful health check, which could hide a real one.
       const [problem] = reading.ok
         ? [
             ...unsetVariableNotes(reader, text, source.file),
-            ...reading.notes.filter(({ leftOut }) => leftOut?.kind === 'expectation'),
+            ...reading.notes.filter(
+              ({ leftOut }) => leftOut?.kind === 'expectation' || leftOut?.kind === 'check-target',
+            ),
           ]
         : [reading];
       if (problem) {

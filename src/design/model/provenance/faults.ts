@@ -114,6 +114,9 @@ export const faultTexts = {
   'program-missing': {
     en: '{place}: Quorate found {about} on other hosts, but not on “{element}”. The verdict counts this as a failure.',
   },
+  'haproxy-rejects': {
+    en: '{place}: “haproxy -c” rejects {about} on “{element}”. HAProxy cannot start with this file, so it counts as failed. Run that command on the host to see the cause.',
+  },
   'member-unstarted': {
     en: '{place}: the etcd member on “{element}” was added, but never started. Unless it is a learner, it still counts for the quorum.',
   },

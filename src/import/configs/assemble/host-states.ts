@@ -41,6 +41,7 @@ export function withHostStateFaults(
         const place = (fault ? formatFileLine(at) : at.file).slice(-limits.name);
         faults.set(id, [...own, { kind, place, ...(about && { about }) }]);
       };
+      if (fault === 'haproxy-rejects' && !programFailureIds(index, id, 'haproxy')[0]) continue;
       if (fault !== undefined) addFault(fault, state.about);
       if (programs === undefined) continue;
       // A stopped k3s also stops its etcd. With `disable-etcd` on some servers, the design shows

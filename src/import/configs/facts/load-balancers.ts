@@ -78,6 +78,10 @@ export interface VirtualAddressFact {
   /** Priority of this host, from 1 to 255. */
   readonly priority?: number;
   readonly interface?: string;
+  /** The interface that gets the VIP, if VRRP uses another one. */
+  readonly vipInterface?: string;
+  /** Addresses in its file that are deliberately not imported, and not reported as left out. */
+  readonly explained?: readonly string[];
   readonly settings: VrrpAnswers | OnlyAddress;
   /** Whether a DaemonSet runs it on all masters. */
   readonly isDaemonSet?: true;

@@ -35,6 +35,8 @@ export interface HostRecord {
   readonly addresses: readonly string[];
   readonly programs: NonNullable<StateFact['programs']>;
   readonly gaps: readonly Gap[];
+  /** The configs that `haproxy -c` refused on the host. */
+  readonly rejected: readonly { readonly about: string; readonly line: number }[];
 }
 
 /** Parses the record that `collect.sh` writes for a host. Undefined for any other text. */
@@ -56,6 +58,7 @@ export function readHostRecord(text: string): HostRecord | undefined {
         kind === 'runs' || kind === 'stopped' ? kind : 'process',
       ]),
     ),
+    rejected: rowsOfKind('rejected'),
     gaps: (Object.keys(texts) as Gap['kind'][]).flatMap((kind) =>
       rowsOfKind(kind).map(({ about, line }) => {
         const said = message(texts[kind], { host: name, about: uncollectedItemLabel(about) });
@@ -87,7 +90,13 @@ export const collectedReader: ConfigReader = {
   name: 'collect.sh',
   canRead: (text) => readHostRecord(text) !== undefined,
   read: (text, file) => {
-    const { name = '', addresses = [], programs, gaps = [] } = readHostRecord(text) ?? {};
+    const {
+      name = '',
+      addresses = [],
+      programs,
+      gaps = [],
+      rejected = [],
+    } = readHostRecord(text) ?? {};
     const [at, machine] = [
       { file, line: 2 },
       { names: [name], addresses },
@@ -97,6 +106,14 @@ export const collectedReader: ConfigReader = {
       facts.push({ kind: 'machine', at, machine, roles: [], isOnlyOwn: true });
     if (programs && gaps[0]?.kind !== 'unreached')
       facts.push({ kind: 'state', at, of: machine, programs });
+    for (const { about, line } of rejected)
+      facts.push({
+        kind: 'state',
+        at: { file, line },
+        of: machine,
+        fault: 'haproxy-rejects',
+        about,
+      });
     const notes = gaps.map(({ kind, about, line }) =>
       leftOutNote({ file, line }, kind, uncollectedItemLabel(about) || name),
     );
