@@ -30,7 +30,9 @@ export function assignFactsToHost(
           fact.machine.addresses.length > 0 &&
           host.addresses.length > 0 &&
           !fact.machine.addresses.some((each) => host.addresses.includes(each));
-        return isOther ? fact : { ...own, machine: mergeWithHost(fact.machine) };
+        const { names, addresses } = mergeWithHost(fact.machine);
+        const all = fact.nodeName === undefined ? names : [fact.nodeName, ...names];
+        return isOther ? fact : { ...own, machine: { names: all, addresses } };
       }
       default:
         return fact;

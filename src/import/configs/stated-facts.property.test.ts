@@ -92,10 +92,10 @@ it('takes no line with a hexadecimal word and a URL for an etcd member', () =>
   ));
 
 it.each([
-  ['use_backend k8s-masters if { req.ssl_sni api }', ['unjudged use_backend k8s-masters if …']],
-  ['use_backend k8s-masters unless web', ['unjudged use_backend k8s-masters unless …']],
+  ['use_backend k8s-masters if { req.ssl_sni api }', ['unknown-line use_backend']],
+  ['use_backend k8s-masters unless web', ['unknown-line use_backend']],
   ['use_backend k8s-masters', []],
-  ['use_backend k8s-masters if api\n  default_backend k8s-masters', []],
+  ['use_backend k8s-masters if api\n  default_backend k8s-masters', ['unknown-line use_backend']],
 ])('does not take the condition of %j for true', async (rule, listed) => {
   const text = haproxyFile().replace('default_backend k8s-masters', rule);
   expect((await importFiles({ 'haproxy.cfg': text })).leftOut).toEqual(listed);

@@ -77,6 +77,7 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
   'nginx-ends-tls': [
     outageVerdict('lb-1 does not work'),
     ['lb/l7-mode', 'lb/tcp-check', 'lb/timeout-short'],
+    { leftOut: expect.arrayContaining(['unknown-line ssl_certificate']) },
   ],
   'no-track-script': [/^Fails if HAProxy on lb1 stops/, ['lb/check-missing']],
   'nopreempt-weight': [/^Fails if HAProxy on lb1 stops/, ['lb/nopreempt-weight']],
@@ -86,9 +87,12 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
     { members: three, balancers: { length: 2 }, endpoints: ['vip 10.0.0.10'] },
   ],
   'port-in-the-head-line': [
-    needsSecond,
+    /\. Fails if lb-1 is lost, unless there is a second/,
     ['lb/tcp-check'],
-    { topology: { components: expect.arrayContaining([expect.objectContaining({ port: 8443 })]) } },
+    {
+      topology: { components: expect.arrayContaining([expect.objectContaining({ port: 8443 })]) },
+      leftOut: ['unknown-line frontend'],
+    },
   ],
   'rke2-advertise-address': [
     /^Incomplete: .* Survives any one host\./,

@@ -133,7 +133,7 @@ it('names the files that no reader knows', async () => {
 });
 
 it('changes no problem', async () => {
-  const files = { ...inventory, 'haproxy.cfg': haproxyFile({ check: 'http-request deny' }) };
+  const files = { ...inventory, 'haproxy.cfg': haproxyFile({ check: '' }) };
   const [whole, part] = [
     await importFiles(files),
     await importFiles({ ...files, 'a.txt': 'VIP 10.0.0.9' }),

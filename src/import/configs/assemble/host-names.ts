@@ -7,8 +7,11 @@ export class HostNames {
   readonly #names = new Map<KnownHost, string>();
   readonly #used = new Set<string>();
 
-  /** @param api names of the API endpoint, which may point to this host */
-  nameOf(machine: KnownHost, role: string, api: readonly string[]): string {
+  /**
+   * @param api names of the API endpoint, which may point to this host
+   * @param nodeName comes before all other names, because an export writes the name as `node-name`
+   */
+  nameOf(machine: KnownHost, role: string, api: readonly string[], nodeName?: string): string {
     const known = this.#names.get(machine);
     if (known !== undefined) return known;
     // Skips names such as `etcd-1` unless the host is named for its etcd role, and the API's DNS
@@ -20,7 +23,7 @@ export class HostNames {
       );
     // A host without an address keeps its fully qualified name, which is the only way to reach it.
     const whole = machine.addresses.length === 0 ? names.find(isFullyQualified) : undefined;
-    const given = whole ?? names.find((name) => !isFullyQualified(name)) ?? names[0];
+    const given = nodeName ?? whole ?? names.find((name) => !isFullyQualified(name)) ?? names[0];
     // Converts the name to a valid host name, because an HAProxy server label can be any word, such
     // as `Master_1`.
     const wanted =

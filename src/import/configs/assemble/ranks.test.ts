@@ -94,7 +94,7 @@ spec: {template: {spec: {containers: [{args: ["etcd --name=calico --advertise-cl
   it('takes no address for the name of a further host', async () => {
     const design = await importFiles({
       inventory: '[masters]\n10.0.0.11\n',
-      'haproxy.cfg': haproxyFile({ servers: ['10.0.0.11 10.0.0.11:6443;'] }),
+      'haproxy.cfg': haproxyFile({ servers: ['10.0.0.11 10.0.0.11:6443'] }),
     });
     expect(design).toMatchObject({ masters: ['master-1 10.0.0.11'], leftOut: [] });
   });

@@ -120,6 +120,8 @@ class Ranking {
    * not make them masters.
    */
   readonly #others: ReadonlySet<KnownHost>;
+  /** Hosts whose own config turns their API server off. */
+  readonly #withoutApiServer: ReadonlySet<KnownHost>;
 
   constructor(sources: readonly FactSource[]) {
     this.#given = sources.flatMap(({ facts, reader }) =>
@@ -129,6 +131,11 @@ class Ranking {
     const placements = this.#evidence.etcd.map(({ placement }) => placement);
     this.#isStacked = placements.includes('stacked') && !placements.includes('external');
     this.#others = this.#listedNonMasters();
+    this.#withoutApiServer = new Set(
+      this.#evidence.machines.flatMap(({ machine, lacksApiServer }) =>
+        lacksApiServer ? this.#evidence.machineOf(machine) : [],
+      ),
+    );
     for (const role of ['control-plane', 'etcd', 'worker'] as const) {
       for (const list of this.#listsOf(role)) this.#acceptOrRejectHosts(role, list);
     }
@@ -240,11 +247,12 @@ class Ranking {
   }
 
   /**
-   * Whether the entry is an API backend that the inventory lists in another role, such as worker.
-   * The inventory wins.
+   * Whether the entry is an API backend that the inventory lists in another role, such as worker, or
+   * that runs no API server. The inventory and the host's own config win.
    */
   #isBackendWithOtherRole({ role, rank, host }: Entry): boolean {
-    return role === 'control-plane' && rank === 'backends' && this.#others.has(host);
+    const isOther = this.#others.has(host) || this.#withoutApiServer.has(host);
+    return role === 'control-plane' && rank === 'backends' && isOther;
   }
 
   /**
@@ -325,9 +333,12 @@ class Ranking {
         const about = host.addresses[0] ?? host.names.find((name) => /^[\p{L}\p{N}]/u.test(name));
         return about === undefined ? [] : [leftOutNote(at, kind, about)];
       });
+    const strays = groupBy([...this.#strays.values()], ({ host }) =>
+      this.#withoutApiServer.has(host) ? 'backend-without-api' : 'backend',
+    );
     return [
       ...notesFor('unmatched', [...lost.values()].toReversed()),
-      ...notesFor('backend', this.#strays.values()),
+      ...[...strays].flatMap(([kind, entries]) => notesFor(kind, entries)),
     ];
   }
 }

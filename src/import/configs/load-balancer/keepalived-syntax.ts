@@ -14,14 +14,14 @@ export function parseKeepalived(text: string): readonly Statement[] {
     }
     tree.endStatement();
   }
-  return tree.root;
+  return tree.finish();
 }
 
 /** Adds an unquoted word to the tree, splitting it at braces, as in `track_script{`. */
 function addUnquoted(tree: StatementTree, text: string, line: number): void {
   for (const [part] of text.matchAll(/[{}]|[^{}]+/g)) {
     if (part === '{') tree.openBlock(line);
-    else if (part === '}') tree.closeBlock();
+    else if (part === '}') tree.closeBlock(line);
     else tree.addWord(part, line);
   }
 }

@@ -6,6 +6,7 @@ import type { ConfigReader, ProxyFact, ProxyAnswers } from '../facts.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { FileNotes } from '../text/notes.ts';
+import { markDoubtfulNginxStatements } from './nginx-forms.ts';
 import { parseNginx } from './nginx-syntax.ts';
 import { parseSeconds } from './seconds.ts';
 import {
@@ -67,6 +68,7 @@ export const nginxReader: ConfigReader = {
     const notes = new FileNotes(file);
     for (const { server } of others)
       notes.add(server.line, texts.more, {}, ['unjudged', 'server { … }']);
+    markDoubtfulNginxStatements(root, notes);
     reportDuplicateLbMethods(proxy, notes);
     const key = lastStatement(proxy.upstream?.block, 'hash');
     if (key?.words[1]?.startsWith('$') === true && isExpandedByShell(given, key.line)) {

@@ -53,10 +53,13 @@ export function numberOrDefault(
   return statementNumber(block, keyword) ?? usual;
 }
 
-/** Builds the tree of statements while a text is read. */
+/**
+ * Builds the tree of statements while a text is read. A brace without a partner becomes a statement
+ * of its own, which has no known form.
+ */
 export class StatementTree {
-  readonly root: Statement[] = [];
-  readonly #open: Statement[][] = [this.root];
+  readonly #root: Statement[] = [];
+  readonly #open: Statement[][] = [this.#root];
   #words: string[] = [];
   #line = 0;
 
@@ -72,7 +75,7 @@ export class StatementTree {
 
   /** Opens the block of the last statement, even if a line has ended in between. */
   openBlock(line: number): void {
-    const siblings = this.#open.at(-1) ?? this.root;
+    const siblings = this.#open.at(-1) ?? this.#root;
     const before = this.#words.length === 0 ? siblings.at(-1) : undefined;
     const block: Statement[] = [];
     if (before !== undefined && before.block === undefined) {
@@ -83,9 +86,22 @@ export class StatementTree {
     this.#open.push(block);
   }
 
-  closeBlock(): void {
+  /** Ends a statement of NGINX that lacks its `;`, and adds that `;` as an unknown statement. */
+  endWithoutSemicolon(): void {
+    if (this.#words.length === 0) return;
+    this.endStatement();
+    this.#add({ words: [';'], line: this.#line });
+  }
+
+  closeBlock(line: number): void {
     this.endStatement();
     if (this.#open.length > 1) this.#open.pop();
+    else this.#add({ words: ['}'], line });
+  }
+
+  finish(): readonly Statement[] {
+    const line = this.#root.at(-1)?.line ?? 1;
+    return this.#open.length > 1 ? [...this.#root, { words: ['{'], line }] : this.#root;
   }
 
   #add(statement: Statement): void {
