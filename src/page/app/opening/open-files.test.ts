@@ -3,6 +3,8 @@ import { haproxyFile, keepalivedFile } from '../../../testing/imports/imported.t
 import { hostsAsLines, designFromPastedHosts } from '../../../testing/edits/pasted-rows.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
+import { createDocumentStore } from '../../store/document-store.ts';
+import { createSessionStore } from '../../store/session-store.ts';
 import { openFiles, pastedFile } from './open-files.ts';
 
 it('fills variables from a dropped .env, and does not report it as unreadable', async () => {
@@ -45,3 +47,20 @@ it.each(['k8s.corp.example k8s-vip', 'k8s-vip k8s.corp.example'])(
     ]);
   },
 );
+
+it.each([
+  ['haproxy.cfg', 'keepalived.conf'],
+  [pastedFile, pastedFile],
+])('adds to the import of %s the file %s that is dropped next', async (first, second) => {
+  const document = createDocumentStore('one', topology().build());
+  const openDesign = vi.fn<Workspace['openDesign']>((design) => {
+    document.setState({ topology: design });
+  });
+  const workspace = { document, session: createSessionStore(), openDesign } as unknown as Workspace;
+  await openFiles(workspace, [new File([haproxyFile()], first)]);
+  await openFiles(workspace, [new File([keepalivedFile()], second)]);
+  expect(openDesign).toHaveBeenCalledOnce();
+  const { endpoints, components } = document.getState().topology;
+  expect(endpoints).toMatchObject([{ address: '10.0.0.100' }]);
+  expect(components.filter(({ kind }) => kind === 'control-plane')).toHaveLength(3);
+});
