@@ -333,5 +333,5 @@ it.each([
   const masters = [1, 2, 3].map((n) => `m${n}["cp-${n}<br/>master + etcd"]`).join(' & ');
   writeFileSync(path.join(work, 'drawn.mmd'), `flowchart TB\n v[kube-vip] --> ${masters}`);
   const { text } = await agent.call(tool, input);
-  expect(text.match(/Compare the hosts and their roles with your drawing/g)).toHaveLength(1);
+  expect(text.match(/Compare the hosts, roles and locations with your drawing/g)).toHaveLength(1);
 });

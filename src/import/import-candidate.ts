@@ -21,6 +21,8 @@ export interface ImportCandidate {
          */
         readonly design?: ImportedDesign;
       };
+  /** Whether it is a diagram that was read, and shows something other than a cluster. */
+  readonly isUnrelated?: boolean | undefined;
   /**
    * For an edited Quorate diagram: its original design, and notes on the edits that could not be
    * applied.
@@ -35,6 +37,14 @@ export interface ImportCandidate {
     /** The tables on the diagram's page, which every reading is compared with. */
     readonly tables?: PageTables;
   };
+}
+
+/** Drops the diagrams that show something else, unless nothing would be left. */
+export function withoutUnrelatedDiagrams(
+  all: readonly ImportCandidate[],
+): readonly ImportCandidate[] {
+  const related = all.filter(({ isUnrelated }) => !isUnrelated);
+  return related.length > 0 ? related : all;
 }
 
 /** Creates a candidate from a complete topology instead of a diagram. */

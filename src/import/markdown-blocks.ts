@@ -18,7 +18,7 @@ const longestLine = 1_000;
 
 /**
  * The Mermaid blocks of a Markdown page: fences whose first word is `mermaid`, in any case and also
- * as `{mermaid}`, and Hugo's `{{< mermaid >}}` shortcode.
+ * as `{mermaid}`, the `::: mermaid` of Azure DevOps, and Hugo's `{{< mermaid >}}` shortcode.
  */
 export function mermaidBlocks(page: string): CodeBlock[] {
   return codeBlocks(page).filter(({ mermaid }) => mermaid);
@@ -65,8 +65,9 @@ function findCodeBlockEnd(lines: readonly string[], at: number): BlockEnd | unde
     line.length <= longestLine && /^\s*\{\{[<%]\s*mermaid\b[^}]*[>%]\}\}\s*$/.test(line);
   const unquoted = stripBlockQuotePrefix(line);
   const [, mark = '', info = ''] =
-    /^(`{3,}(?!`)|~{3,}(?!~))(.*)$/.exec(unquoted.replace(/^(?:[-*+]|\d{1,9}[.)])[ \t]+/, '')) ??
-    [];
+    /^(`{3,}(?!`)|~{3,}(?!~)|:{3,}(?=[ \t]*mermaid\b))(.*)$/.exec(
+      unquoted.replace(/^(?:[-*+]|\d{1,9}[.)])[ \t]+/, ''),
+    ) ?? [];
   if (!shortcode && mark === '') return undefined;
   // With another backtick in the line, it is a code span.
   if (mark.startsWith('`') && info.includes('`')) return undefined;

@@ -62,11 +62,11 @@ export async function readDesignWithNotes(
       return refuse(sharedTexts.about, { file: path, problem: result.failure.message });
     const { design } = result;
     isList = design.listNotes !== undefined;
-    notes.unshift(
-      ...skippedInputLines(design.topology.checks.leftOut).map(({ whole }) => tell(whole)),
-    );
-    requests.push(...(design.requests ?? []).map(tell));
-    notes.push(...requests, ...design.notes.map(tell));
+    const marks = skippedInputLines(design.topology.checks.leftOut).map(({ whole }) => tell(whole));
+    const asked = (design.requests ?? []).map(tell);
+    requests.push(...(design.shapes.length > 0 ? marks : []), ...asked);
+    notes.unshift(...marks);
+    notes.push(...asked, ...design.notes.map(tell));
     const masters = design.topology.components.flatMap(({ kind, name }) =>
       kind === 'control-plane' ? toShortLine(name) : [],
     );

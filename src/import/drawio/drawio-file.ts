@@ -1,18 +1,21 @@
 import { strFromU8 } from 'fflate';
 import { isPng, readPngTextChunk } from '../../format/png-text.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { truncateList } from '../../design/model/provenance/left-out.ts';
 import { drawioFlowchart } from './drawio-flowchart.ts';
 import { drawioPages, type DrawioPage } from './drawio-pages.ts';
 import { flowchartLimits, type Flowchart } from '../flowchart.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
-import { fileStem, importParsedDiagram } from '../mermaid/mermaid-file.ts';
+import { designNameOfFile, importParsedDiagram } from '../mermaid/mermaid-file.ts';
 import type { Correction } from '../mermaid/corrections.ts';
-import { withoutLegend, isMissingEndpointCell } from './own-drawing.ts';
+import { withoutLegend, matchesOwnDigest, isMissingEndpointCell } from './own-drawing.ts';
 
 const texts = localizedTexts({
   damaged: 'This draw.io drawing is damaged or too large. Open it in draw.io and save it again.',
   tooDeep: 'This page has more than {most} boxes inside each other, and was not read.',
   empty: 'This draw.io drawing has no shapes.',
+  morePages:
+    'Quorate reads {most} pages of a draw.io file, and did not read {names}. Save {count|this page|these pages} in another file.',
   tooMany: 'This page has more than {most} shapes and lines, and was not read.',
 });
 
@@ -54,9 +57,9 @@ export function importDrawio(
   const all = drawioPages(xml);
   if (all === undefined) return [failedCandidate(file, message(texts.damaged))];
   const hasShapes = ({ cells }: DrawioPage): boolean => cells.some(({ kind }) => kind === 'shape');
-  const pages = all.filter(hasShapes).slice(0, mostPages);
+  const pages = all.filter(hasShapes);
   if (pages.length === 0) return [failedCandidate(file, message(texts.empty))];
-  return pages.map(({ name, cells }) => {
+  const read = pages.slice(0, mostPages).map(({ name, cells }) => {
     const isNamed = pages.length > 1 && name !== '';
     const title = isNamed ? `${file} · ${name}` : file;
     const most = flowchartLimits.vertices;
@@ -67,9 +70,17 @@ export function importDrawio(
     if (flowchart === undefined || nestingDepthOf(flowchart) > flowchartLimits.depth) {
       return failedCandidate(title, message(texts.tooDeep, { most: flowchartLimits.depth }));
     }
-    const drawing = { flowchart, name: (isNamed ? name : fileStem(file)).slice(0, 200) };
+    const origin = matchesOwnDigest(cells) ? ('unedited' as const) : undefined;
+    const drawing = {
+      flowchart: { ...flowchart, origin },
+      name: (isNamed ? name : designNameOfFile(file)).slice(0, 200),
+    };
     return { ...importParsedDiagram(drawing, 1, corrections), title, line: 1 };
   });
+  const rest = pages.map(({ name }, at) => name || String(at + 1)).slice(mostPages);
+  if (rest.length === 0) return read;
+  const data = { most: mostPages, names: truncateList(rest), count: rest.length };
+  return [...read, failedCandidate(file, message(texts.morePages, data))];
 }
 
 /** The largest number of boxes inside each other. */

@@ -23,13 +23,21 @@ export function withoutLegend(cells: readonly Cell[]): readonly Cell[] {
 
 /** Whether somebody has changed labels, shapes or lines since Quorate wrote the drawing. */
 export function wasEdited(xml: string): boolean {
-  return (drawioPages(xml) ?? []).some((page) => {
-    const cells = withoutLegend(page.cells).filter(({ kind }) => kind !== 'layer');
-    const digest = page.cells.find((cell) => cell.digest !== undefined)?.digest;
-    if (digest !== undefined) return digest !== drawioDigest(cells.map(digestFieldsOf));
+  return (drawioPages(xml) ?? []).some(
     // Older exports have no digest, so only added cells can be detected.
-    return !cells.every(hasNumericId);
-  });
+    ({ cells }) => !(matchesOwnDigest(cells) ?? drawnCellsOf(cells).every(hasNumericId)),
+  );
+}
+
+const drawnCellsOf = (cells: readonly Cell[]) =>
+  withoutLegend(cells).filter(({ kind }) => kind !== 'layer');
+
+/** Whether the cells of a page are still as Quorate wrote them. Undefined without a digest. */
+export function matchesOwnDigest(cells: readonly Cell[]): boolean | undefined {
+  const digest = cells.find((cell) => cell.digest !== undefined)?.digest;
+  return digest === undefined
+    ? undefined
+    : digest === drawioDigest(drawnCellsOf(cells).map(digestFieldsOf));
 }
 
 function digestFieldsOf({ id, kind, value, parent, source, target }: Cell) {

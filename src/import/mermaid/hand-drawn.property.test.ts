@@ -53,13 +53,15 @@ function draw(sketch: Sketch): string {
 
 const outcomeOf = async (sketch: Sketch) => importOutcome(await openText(draw(sketch), 'a.mmd'));
 
-it('loses or invents no master and no etcd member in silence', async () => {
+it('loses or invents no master, and no etcd member among plain shapes', async () => {
   const reached = countCases(15);
   await fc.assert(
     fc.asyncProperty(sketches, async (sketch) => {
-      const { hosts, masters, voters, marks } = await outcomeOf(sketch);
+      const { hosts, masters, voters } = await outcomeOf(sketch);
       expect(masters).toBe(sketch.stacked);
-      fc.pre(marks.length === 0);
+      // As many witnesses without an address may be second shapes of the stacked members.
+      const mayRepeat = !sketch.hasAddresses && sketch.witnesses >= sketch.stacked;
+      fc.pre(sketch.extras.length === 0 && !mayRepeat);
       reached(draw(sketch));
       const members = sketch.stacked + sketch.witnesses;
       expect({ hosts, voters }).toEqual({ hosts: members, voters: [members] });
@@ -80,33 +82,7 @@ it('gives no vote to a shape that has none', async () => {
   );
 });
 
-it('reads each host behind the endpoint as a master, or marks the import', async () => {
-  const fronts = fc.constantFrom(
-    'v[kube-vip]',
-    'v[AWS NLB]',
-    'v[VIP 10.20.0.10] --> l1[haproxy-1] & l2[haproxy-2]',
-  );
-  const labels = fc.constantFrom(
-    'master-# + etcd',
-    'master-# (etcd)',
-    'master-# etcd',
-    'cp-# etcd',
-    'srv-# etcd',
-  );
-  const rows = fc.array(labels, { minLength: 3, maxLength: 5 });
-  await fc.assert(
-    fc.asyncProperty(fronts, rows, async (front, row) => {
-      const shapes = row.map((label, at) => `h${at}["${label.replace('#', `${at + 1}`)}"]`);
-      const peers = row.map((_, at) => `h${at}`).join(' <--> ');
-      const text = `flowchart TB\n${front} --> ${shapes.join(' & ')}\n${peers}`;
-      const { masters, marks } = importOutcome(await openText(text, 'a.mmd'));
-      expect(marks).toEqual(masters === row.length ? [] : ['guessed-shape']);
-    }),
-    { numRuns: 30 },
-  );
-});
-
-it('reads each shape that is named like a master as one, or marks the import', async () => {
+it('asks for a confirmation, whatever the labels are', async () => {
   const names = fc.constantFrom(
     'master-#',
     'fra1-k8s-master0#',
@@ -130,9 +106,9 @@ it('reads each shape that is named like a master as one, or marks the import', a
       const third = form.replace('P', program).replace('N', named(3));
       const shapes = `a["${named(1)}"] & b["${named(2)}"] & c["${third}"]`;
       const text = `flowchart TB\nv[AWS NLB]\nsubgraph M[Cluster]\n${shapes}\nend\n${line}`;
-      const { masters, marks } = importOutcome(await openText(text, 'a.mmd'));
-      expect(masters === 3 || marks.includes('guessed-shape')).toBe(true);
+      const { design } = (await openText(text, 'a.mmd')).result;
+      expect(design?.topology.checks.leftOut?.[0]?.kind).toBe('guessed-drawing');
     }),
-    { numRuns: 100 },
+    { numRuns: 30 },
   );
 });

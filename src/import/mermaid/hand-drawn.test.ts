@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
 import { importOutcome, openText } from '../../testing/imports/opened-text.ts';
 import { sampleDocumentDiagrams } from '../../testing/imports/seed-page.ts';
+import type { ImportCandidate } from '../import-candidate.ts';
 import type { Correction } from './corrections.ts';
 
 const open = (lines: readonly string[], corrections: readonly Correction[] = []) =>
@@ -74,12 +75,8 @@ describe('the members of a diagram', () => {
     expect(notes.join()).not.toContain('no line from');
   });
 
-  it('are marked if no line joins the witness', async () => {
-    expect(await outcomeOf(...withWitness)).toMatchObject({
-      voters: [3],
-      marks: ['guessed-members'],
-      colour: 'amber',
-    });
+  it('form one cluster if no line joins the witness', async () => {
+    expect(await outcomeOf(...withWitness)).toMatchObject({ voters: [3] });
   });
 
   it.each([
@@ -136,8 +133,8 @@ describe('a doubtful member completes no quorum', () => {
     ['a counted symbol', twoStacked, 'a & b --> e["etcd cluster (3 members)"]'],
     ['a second shape of each member', twoStacked, 'a --> c[etcd-1]\nb --> d[etcd-2]'],
   ])('%s', async (_, masters, rest) => {
-    const { voters, marks, colour } = await outcomeOf(masters, rest);
-    expect([voters[0], marks, colour]).toEqual([2, ['guessed-shape'], 'red']);
+    const { voters, colour } = await outcomeOf(masters, rest);
+    expect([voters[0], colour]).toEqual([2, 'red']);
   });
 
   it('unless the user corrects its shape to a member', async () => {
@@ -199,7 +196,6 @@ describe('a missing line is unknown', () => {
 
   it.each([
     [[address, threeStacked], [], 'if a redundant load balancer answers at 10.20.0.10'],
-    [[address, `${balancers} --> ${threeStacked}`], ['guessed-holders'], 'Survives any one host'],
     [[`${address} --> ${balancers}`, threeStacked], [], 'forwards to all masters'],
     [[`${address} --> l[Load balancer] --> ${threeStacked}`], [], 'if there is a second'],
   ])('in %j', async (lines, marks, words) => {
@@ -217,22 +213,47 @@ describe('a missing line is unknown', () => {
   });
 });
 
-describe('a shape is marked', () => {
-  it('if only it has no address in its layer', async () => {
-    expect(await outcomeOf(`${vip} --> ${threeStacked} & d[master-4]`)).toMatchObject({
-      marks: ['guessed-shape'],
+describe('a diagram that Quorate did not draw', () => {
+  const marksOf = ({ result }: ImportCandidate) => result.design?.topology.checks.leftOut;
+
+  it('needs one confirmation, and keeps each whole label for it', async () => {
+    const label = 'cp-4<br/>master + etcd<br/>(ordered, not delivered)';
+    const candidate = await open([
+      `${vip} --> ${threeStacked} & d["${label}"]`,
+      'a -. same chassis .- b',
+    ]);
+    expect(marksOf(candidate)).toEqual([{ kind: 'guessed-drawing', place: 'drawing' }]);
+    const { shapes, guesses = [] } = candidate.result.design!;
+    expect(shapes.at(-1)).toMatchObject({
+      label: saying('not delivered'),
+      readAs: 'control-plane+etcd',
     });
+    expect(guesses.map((each) => renderMessage(each, 'en'))).toContainEqual(saying('same chassis'));
   });
 
-  it('if it is a mere worker in the masters’ box, which a pipeline beside it does not hide', async () => {
-    const hosts =
-      'a["tower<br/>Worker"] & b["mini-a<br/>Control Plane"] & c["mini-b<br/>Control Plane"]';
-    const { marks } = await outcomeOf(
-      box('Control Plane', `v["API VIP<br/>10.20.0.10"]\n${hosts}`),
-      'v --> a & b & c',
-      'g[Git repository] --> r[ArgoCD]',
-    );
-    expect(marks).toContain('guessed-shape');
+  it('needs none if a correction states each part', async () => {
+    const masters = ['a', 'b', 'c'].map((node) => ({ node, as: 'control-plane+etcd' }));
+    const lines = [`${vip} --> ${threeStacked}`];
+    expect(marksOf(await open(lines, masters))).toHaveLength(1);
+    expect(marksOf(await open(lines, [...masters, { node: 'v', as: 'kube-vip' }]))).toBeUndefined();
+  });
+
+  it('is refused if it is a tree of files', async () => {
+    const { result } = await open([
+      'r[Root of trust] --> a[apiserver.crt] & b[apiserver-kubelet-client.crt]',
+      's[etcd CA] --> c["etcd/peer.crt"] & d["etcd/server.crt"]',
+    ]);
+    expect(!result.ok && renderMessage(result.failure.message, 'en')).toContain('shows files');
+  });
+
+  it('is found between the colons of Azure DevOps', async () => {
+    const page = `# Cluster\n\n::: mermaid\ngraph TD\n${vip} --> ${threeStacked}\n:::\nText\n`;
+    expect(importOutcome(await openText(page))).toMatchObject({ masters: 3, voters: [3] });
+  });
+
+  it('is not named after the clipboard', async () => {
+    const { result } = await openText(`graph TD\n${twoStacked}`, 'clipboard');
+    expect(result.design?.name).toBe('cluster');
   });
 });
 

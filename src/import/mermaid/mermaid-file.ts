@@ -1,3 +1,4 @@
+import { unnamedImportName } from '../../design/model/blank-topology.ts';
 import type { FlowchartParser } from '../flowchart.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { mermaidBlocks, type CodeBlock } from '../markdown-blocks.ts';
@@ -58,9 +59,9 @@ async function importDiagramBlock(
       ...(parsed.column === undefined ? {} : { column: parsed.column }),
       message: parsed.message,
     };
-    return { title, line, result: { ok: false, failure } };
+    return { title, line, result: { ok: false, failure }, isUnrelated: parsed.isOtherType };
   }
-  const named = parsed.title ?? (heading === '' ? fileStem(file) : heading);
+  const named = parsed.title ?? (heading === '' ? designNameOfFile(file) : heading);
   const drawing = { flowchart: parsed.flowchart, name: named.slice(0, 200) };
   const shown = parsed.title === undefined ? title : `${file} · ${drawing.name}`;
   return { ...importParsedDiagram(drawing, line, corrections), title: shown, line };
@@ -74,19 +75,23 @@ export function importParsedDiagram(
   drawing: NonNullable<ImportCandidate['drawing']>,
   line: number,
   corrections: readonly Correction[],
-): Pick<ImportCandidate, 'drawing' | 'result'> {
+): Pick<ImportCandidate, 'drawing' | 'result' | 'isUnrelated'> {
   const read = readFlowchart(drawing.flowchart, drawing.name, corrections);
   const design = drawing.tables ? comparedWithTables(read.design, drawing.tables) : read.design;
   return read.ok
-    ? { drawing, result: { ok: true, design } }
+    ? { drawing, isUnrelated: false, result: { ok: true, design } }
     : {
         drawing,
+        isUnrelated: true,
         result: { ok: false, failure: { line, message: read.message }, design },
       };
 }
 
-/** Returns the file name without folders and extension: `docs/ha.zh.md` → `ha.zh`. */
-export function fileStem(file: string): string {
+/**
+ * Returns the file name without folders and extension: `docs/ha.zh.md` → `ha.zh`. A source without
+ * an extension, such as the clipboard, gives the design no name.
+ */
+export function designNameOfFile(file: string): string {
   const last = file.split(/[/\\]/).at(-1) ?? file;
-  return last.replace(/\.[^.]+$/, '') || last;
+  return /^(.+)\.[^.]+$/.exec(last)?.[1] ?? unnamedImportName;
 }

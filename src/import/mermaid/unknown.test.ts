@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { withDrawingConfirmed } from '../../testing/imports/opened-text.ts';
 import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
@@ -14,7 +15,7 @@ async function importAndCheck(text: string) {
   const parsed = await parseFlowchartInNode(text);
   const reading = parsed.ok && readFlowchart(parsed.flowchart, 'sketch');
   if (!reading || !reading.ok) throw new Error('not read');
-  const index = indexTopology(reading.design.topology);
+  const index = indexTopology(withDrawingConfirmed(reading.design.topology));
   const { diagnostics, unknown } = checkDesign(index);
   return {
     rules: diagnostics.map(({ rule }) => rule),

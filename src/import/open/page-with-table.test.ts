@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { runCli } from '../../cli/testing/run-here.ts';
-import { importOutcome, openText } from '../../testing/imports/opened-text.ts';
+import {
+  importOutcome,
+  openText,
+  withDrawingConfirmed,
+} from '../../testing/imports/opened-text.ts';
 import { importParsedDiagram } from '../mermaid/mermaid-file.ts';
 
 const fenced = (diagram: string): string => `\`\`\`mermaid\n${diagram}\n\`\`\`\n`;
@@ -42,7 +46,7 @@ describe.each([withAddresses, withoutAddresses, withoutOuterBars])('the table %o
   it('is named beside a diagram that agrees', async () => {
     const { colour, requests } = await outcomeOf(table(3), cluster);
     expect(colour).toBe('green');
-    expect(requests[1]).toContain('did not use the hosts in the table in line 3');
+    expect(requests[0]).toContain('did not use the hosts in the table in line 3');
   });
 
   it('makes a diagram with other numbers incomplete, also after a correction', async () => {
@@ -112,7 +116,7 @@ it.each([cluster, pipeline])('stores the place of a table without its folders', 
     diagram,
   );
   const { result } = await openText(text, 'page.md', { path: '/home/ann/page.md' });
-  expect(result.design!.topology.checks.leftOut).toMatchObject([
+  expect(withDrawingConfirmed(result.design!.topology).checks.leftOut).toMatchObject([
     { place: expect.stringMatching(/^page\.md:\d+$/) },
   ]);
 });

@@ -1,6 +1,7 @@
 import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
 import type { ImportCandidate } from '../../import/import-candidate.ts';
 import { candidatesOf, readAnyFile, type ReadingOptions } from '../../import/open/read-any-file.ts';
 import { judge } from '../../verdict/judge/judge.ts';
@@ -18,10 +19,21 @@ export async function openText(
   return (await candidatesOf(reading, name))[0]!;
 }
 
-/** The numbers, marks and verdict of an imported design. Throws if the import failed. */
+/** The design after the user has confirmed the reading of its diagram, but no other mark. */
+export function withDrawingConfirmed(topology: Topology): Topology {
+  const { leftOut: all = [], ...checks } = topology.checks;
+  const leftOut = all.filter(({ kind }) => kind !== 'guessed-drawing');
+  return { ...topology, checks: leftOut.length > 0 ? { ...checks, leftOut } : checks };
+}
+
+/**
+ * The numbers, marks and verdict of an imported design, with the reading of its diagram confirmed.
+ * Throws if the import failed.
+ */
 export function importOutcome({ result }: Pick<ImportCandidate, 'result'>) {
   if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
-  const { topology, requests = [] } = result.design;
+  const { requests = [] } = result.design;
+  const topology = withDrawingConfirmed(result.design.topology);
   const { hosts, components, etcdClusters, checks } = topology;
   return {
     hosts: hosts.length,

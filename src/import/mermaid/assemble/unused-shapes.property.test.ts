@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { withDrawingConfirmed } from '../../../testing/imports/opened-text.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
@@ -70,8 +71,13 @@ it('is never green if a red design has its hypervisors drawn as shapes with line
       ];
       const guests = [...balancers, ...servers, ...members].map(({ id, place }) => [place, id]);
       const colourOf = (drawn: readonly string[][]) =>
-        judge(indexTopology(readFlowchart(flowchartWith(drawn, labels), 'test').design.topology))
-          .colour;
+        judge(
+          indexTopology(
+            withDrawingConfirmed(
+              readFlowchart(flowchartWith(drawn, labels), 'test').design.topology,
+            ),
+          ),
+        ).colour;
       expect(colourOf(lines)).toBe('green');
       expect(colourOf([...lines, ...guests])).not.toBe('green');
     }),

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { withDrawingConfirmed } from '../../../testing/imports/opened-text.ts';
 import { parseFlowchartInNode } from '../../../cli/input/mermaid-parser.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
@@ -23,7 +24,7 @@ async function flowchartOf(text: string) {
 
 async function importWith(more: string) {
   const { design } = readFlowchart(await flowchartOf(`${cluster}\n${more}`), 'test');
-  return { ...design, topology: withExtrasInDescription(design, 'en') };
+  return { ...design, topology: withDrawingConfirmed(withExtrasInDescription(design, 'en')) };
 }
 
 const verdictOf = (design: Topology) => judge(indexTopology(design));
@@ -84,7 +85,15 @@ describe('a shape that the import did not use', () => {
   });
 });
 
-it('is not green while kube-vip is only guessed for a VIP', async () => {
+it('stores no password of an unused label', async () => {
+  const { topology } = await importWith(
+    'x["iLO root/Winter24!"] --- a & b\n a -. "password: Sommer25" .- b',
+  );
+  expect(topology.metadata.description).toContain('iLO root/***');
+  expect(JSON.stringify(topology)).not.toMatch(/Winter|Sommer/);
+});
+
+it('is not green until its reading is confirmed', async () => {
   const flowchart = await flowchartOf(cluster.replace('kube-vip', 'VIP'));
   const { topology } = readFlowchart(flowchart, 'test').design;
   expect(verdictOf(topology)).toMatchObject({ colour: 'amber', facts: [{ fact: 'left-out' }] });

@@ -1,5 +1,6 @@
 /** Interprets a shape from its label alone. `readings.ts` also uses the rest of the diagram. */
 import { message } from '../../../design/model/message.ts';
+import { replaceSecretsInText, secretMask } from '../../../design/model/secrets/secret-patterns.ts';
 import { hostCountInLabel, componentOfRole, type LabelReading, type LabelRole } from './labels.ts';
 import { readingTexts, unread, type ShapeReading } from './reading.ts';
 import type { ShapeRole } from './roles.ts';
@@ -51,6 +52,15 @@ export function includesRole(roles: readonly LabelRole[], whole: ShapeRole): boo
   return roles.some((each) => componentOfRole(each.role) === whole);
 }
 
+/** A login with its password, as in `root/Winter24!`. */
+const login = /(?<=\b(?:root|admin(?:istrator)?) ?[/:] ?)(?=\S*\d)(?=\S*[a-z])\S{6,}/gi;
+
+/** A label on one short line. It has no passwords, because the design stores unused labels. */
 export function oneLine(label: string): string {
-  return label.replaceAll('\n', ' ').slice(0, 80);
+  const line = label.slice(0, 400).replaceAll('\n', ' ').replace(login, secretMask);
+  return replaceSecretsInText(
+    line,
+    () => false,
+    () => secretMask,
+  ).slice(0, 80);
 }

@@ -40,3 +40,8 @@ export function nonClusterCategoryOf(text: string): OtherThing | undefined {
   const bare = words.trim();
   return otherWords.find(([, pattern]) => pattern.test(words) || pattern.test(bare))?.[0];
 }
+
+/** Whether a label is the name of a file, such as `etcd/peer.crt`, which has no role. */
+export function isFileName(label: string): boolean {
+  return /^\S+\.(?:crt|key|pem|csr|pub|conf|cfg|ya?ml|json|toml)(?:\n|$)/i.test(label);
+}

@@ -12,9 +12,7 @@ async function importDiagram(lines: string, corrections: Correction[] = []) {
   return {
     hosts: hostsAsLines(topology),
     masters: topology.components.filter(({ kind }) => kind === 'control-plane').length,
-    leftOut: (topology.checks.leftOut ?? []).map(({ kind, about = '' }) =>
-      `${kind} ${about}`.trim(),
-    ),
+    endpoints: topology.endpoints.map(({ kind }) => kind),
     unknown: (topology.checks.unknown ?? []).map(({ fact }) => fact),
   };
 }
@@ -28,10 +26,8 @@ describe('a box of programs', () => {
     p & q --> a[Master 1] & b[Master 2] & c[Master 3]
     a & b & c --> api`;
 
-  it('describes the masters that have shapes of their own, which is a guess', async () => {
-    const { hosts, leftOut, unknown } = await importDiagram(
-      `${programsIn('Control plane')}\n${masters}`,
-    );
+  it('describes the masters that have shapes of their own', async () => {
+    const { hosts, unknown } = await importDiagram(`${programsIn('Control plane')}\n${masters}`);
     expect(hosts).toEqual([
       'haproxy-1 load-balancer',
       'haproxy-2 load-balancer',
@@ -39,9 +35,6 @@ describe('a box of programs', () => {
       'master-2 control-plane',
       'master-3 control-plane',
     ]);
-    expect(leftOut).toEqual(
-      ['API server', 'etcd cluster', 'Scheduler'].map((each) => `guessed-programs ${each}`),
-    );
     expect(unknown).toContain('etcd-placement');
   });
 
@@ -50,13 +43,13 @@ describe('a box of programs', () => {
     ['the user says so', 'Control plane', [{ node: 'box', as: 'host' }]],
   ])('is a host if %s', async (_, title, corrections) => {
     const read = await importDiagram(`${programsIn(title)}\n${masters}`, corrections);
-    expect(read).toMatchObject({ masters: 4, leftOut: [] });
+    expect(read).toMatchObject({ masters: 4 });
   });
 
   it('is a host if the VIP leads to it as to the other masters', async () => {
     const read = await importDiagram(`${programsIn('Control plane')}
       v[kube-vip 10.3.0.9] --> api & b[master-2 + etcd] & c[master-3 + etcd]`);
-    expect(read).toMatchObject({ masters: 3, leftOut: [] });
+    expect(read).toMatchObject({ masters: 3 });
   });
 });
 
@@ -74,11 +67,11 @@ it.each(['dc1 master', 'zone-a etcd'])(
   },
 );
 
-it('marks a VIP with lines to the masters as a guess, also next to a VRRP pair', async () => {
-  const { leftOut } =
+it('reads a VIP with lines to the masters as kube-vip, also next to a VRRP pair', async () => {
+  const { endpoints } =
     await importDiagram(`p[lb1 HAProxy keepalived] <-->|VRRP| q[lb2 HAProxy keepalived]
     v[VIP 10.3.0.9] --> a[master-1] & b[master-2] & c[master-3]`);
-  expect(leftOut).toEqual(['guessed-kube-vip']);
+  expect(endpoints).toContain('kube-vip');
 });
 
 it.each([
@@ -90,4 +83,33 @@ it.each([
     `subgraph b[Server room B]\nm[master1 ${first}]\nw[worker1 ${second}]\nend`,
   );
   expect(hosts).toHaveLength(count);
+});
+
+it.each(['3 control plane nodes', '3 RKE2 servers', 'three Kubernetes masters'])(
+  'counts “%s”',
+  async (label) => {
+    expect(await importDiagram(`v[kube-vip 10.3.0.9] --> m["${label}"]`)).toMatchObject({
+      masters: 3,
+    });
+  },
+);
+
+it('takes the number of a rack for no count', async () => {
+  expect(await importDiagram('v[kube-vip] --> m["Rack 3 control plane nodes"]')).toMatchObject({
+    masters: 1,
+  });
+});
+
+it.each([
+  ['srv1<br/>HAProxy, keepalived<br/>API server, etcd', 1],
+  ['srv1<br/>HAProxy, master, etcd', 1],
+  ['HAProxy + API server + etcd', 1],
+  ['HAProxy (API server)', 0],
+  ['srv1<br/>HAProxy → API server', 0],
+  ['srv1<br/>HAProxy<br/>API server port 6443', 0],
+  ['srv1<br/>HAProxy (MASTER)', 0],
+])('reads “%s” as a load balancer with %i masters', async (label, masters) => {
+  const read = await importDiagram(`v[VIP 10.3.0.9] --> s["${label}"]`);
+  expect(read).toMatchObject({ masters, hosts: [expect.stringContaining('load-balancer')] });
+  expect(read.hosts[0]?.includes('etcd')).toBe(masters > 0);
 });

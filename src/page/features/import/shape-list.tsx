@@ -127,7 +127,7 @@ function ShapeRow(props: {
   return (
     <li data-corrected={isCorrected || undefined}>
       <span>
-        <b>{name}</b>{' '}
+        <b>{shape.label.replaceAll('\n', ' ') || name}</b>{' '}
         {confidence !== 'sure' && (
           <Badge tone={tones[confidence]}>{t(`confidence.${confidence}`)}</Badge>
         )}
