@@ -5,6 +5,8 @@
  *   with SCRAM (Debian package `scram`) on the same fault trees, if it is installed
  * - `rules`: all rules on designs with 100 and 1,000 hosts
  * - `panels`: the first opening of Mermaid and Files, with and without a rest before it, and a later one
+ *
+ * `lists` compares a list of 190 rows with one of 1,900, and also runs after the figures.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -145,6 +147,21 @@ function rules() {
   ]);
 }
 
+/** Needs the built page and command. */
+function printListTimes() {
+  process.stdout.write(runBenchmark('long-list.js', [browserPath()]));
+}
+
+async function lists() {
+  await build({ root: ROOT, logLevel: 'warn' });
+  await build({
+    root: ROOT,
+    configFile: path.join(ROOT, 'tools/build/vite.cli.config.ts'),
+    logLevel: 'warn',
+  });
+  printListTimes();
+}
+
 function browserPath() {
   const browser = findBrowser();
   if ('missing' in browser) throw new Error(browser.missing);
@@ -167,7 +184,7 @@ async function panels() {
 }
 
 const [part] = process.argv.slice(2);
-const details = { analysis, rules, panels };
+const details = { analysis, lists, rules, panels };
 if (part !== undefined && part !== '--update' && !Object.hasOwn(details, part)) {
   console.error(`npm run bench -- [--update | ${Object.keys(details).join(' | ')}]`);
   process.exit(2);
@@ -181,4 +198,5 @@ if (part !== undefined && part !== '--update') {
   await details[/** @type {keyof typeof details} */ (part)]();
 } else {
   await benchSummary(browserPath(), part === '--update');
+  printListTimes();
 }

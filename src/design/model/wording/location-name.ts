@@ -1,14 +1,16 @@
+import { memoizeByText } from '../utils/memoize.ts';
+
 /**
  * Normalises a location name, so that `Zone A` and `zone-a` get the same key. As two locations,
  * they would make the design look safer than it is. `dc-1-12` and `dc-11-2` stay different.
  */
-export function locationKey(name: string): string {
+export const locationKey = memoizeByText((name): string => {
   const parts = name
     .normalize('NFKC')
     .toLowerCase()
     .match(/[\p{L}\p{M}]+|\p{N}+/gu);
   return parts === null ? name.trim() : parts.join(' ').replace(/(?<!\d) | (?!\d)/g, '');
-}
+});
 
 export function isSameLocation(one: string, other: string): boolean {
   return locationKey(one) === locationKey(other);
