@@ -1,5 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
+import { runCommands } from '../../testing/edits/run-commands.ts';
+import { confirmImport } from '../../verdict/unknown/questions.ts';
 import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -14,7 +16,7 @@ async function importAndCheck(text: string) {
   const parsed = await parseFlowchartInNode(text);
   const reading = parsed.ok && readFlowchart(parsed.flowchart, 'sketch');
   if (!reading || !reading.ok) throw new Error('not read');
-  const index = indexTopology(reading.design.topology);
+  const index = indexTopology(runCommands(reading.design.topology, confirmImport));
   const { diagnostics, unknown } = checkDesign(index);
   return {
     rules: diagnostics.map(({ rule }) => rule),
