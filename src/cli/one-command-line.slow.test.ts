@@ -50,7 +50,7 @@ it('says what an import lacks', async () => {
   mkdirSync('part');
   writeFileSync('part/hosts.csv', read('hosts.csv'));
   writeFileSync('part/settings.yml', 'vip: 10.0.0.10\n');
-  expect((await runCli('analyze part')).err).toMatch(/^Skipped.*\nIncomplete.*\n.*10\.0\.0\.10/);
+  expect((await runCli('analyze part')).err).toMatch(/^Skipped.*\nNot confirmed.*\n.*10\.0\.0\.10/);
 });
 
 it.each(['new --template single-master', 'design --zones 3', 'import hosts.csv'])(

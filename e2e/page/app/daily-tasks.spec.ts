@@ -26,6 +26,8 @@ test('the verdict leads from a list of hosts to a sound design, and to a slide',
   const { page, canvas, verdict, simulation } = designer;
   const answer = (name: string | RegExp) => verdict.root.getByRole('button', { name }).click();
   await pasteHosts(page);
+  // The zones FRA-1 and WITNESS have different shapes.
+  await page.getByRole('checkbox', namedBy('hosts:paste.confirm')).click();
   await page.getByRole('button', namedBy('hosts:paste.apply', { count: 10 })).click();
   await expect(verdict.sentence).toContainText('if the load balancers share a VIP');
   await answer(/^They do$/);

@@ -24,7 +24,7 @@ test('a workbook shows its rows first, and a column can be reassigned', async ({
   expect(failureDomains.map(({ name }) => name)).toEqual(['north', 'south']);
 });
 
-test('the preview names a hidden row, and waits if the names differ in an environment', async ({
+test('the preview names a hidden row, and one tick confirms it with the names of the masters', async ({
   designer,
 }) => {
   const rows = ['prod-1', 'prod-2', 'test-1', 'prod-3'].map((name, at) => [
@@ -39,12 +39,18 @@ test('the preview names a hidden row, and waits if the names differ in an enviro
   const dialog = designer.page.getByRole('dialog');
   await expect(dialog).toContainText('The hidden or struck-through row 5 was not used.');
   const apply = dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 3 }));
-  await expect(apply).toBeDisabled();
-  await dialog.getByRole('button', namedBy('hosts:ask.one')).click();
+  await expect(dialog).toContainText('these hosts belong to one cluster');
+  const confirm = dialog.getByRole('checkbox', namedBy('hosts:paste.confirm'));
+  await expect(confirm).not.toBeChecked();
+  await expectAccessible(designer, 'points to confirm', '[role=dialog]');
+  await confirm.click();
+  await dialog.getByRole('textbox', namedBy('hosts:paste.text')).press('Control+End');
+  await designer.page.keyboard.press('Enter');
+  await expect(confirm).not.toBeChecked();
+  await confirm.click();
   await apply.click();
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
-  const { checks } = await designer.topology();
-  expect(checks.unknown?.map(({ fact }) => fact)).not.toContain('column');
+  expect((await designer.topology()).checks.leftOut).toBeUndefined();
 });
 
 test('a list with a column of clusters opens the preview on an empty canvas', async ({
@@ -91,7 +97,7 @@ test('a table of hosts on an empty canvas is the design of the command line', as
   await expect(designer.canvas.shapes('etcd')).toHaveCount(3);
 });
 
-test('a folder with an unused VIP is incomplete, until the user dismisses it', async ({
+test('a folder with an unused VIP is not confirmed until the user confirms it', async ({
   designer,
 }) => {
   const { page, verdict } = designer;
@@ -104,12 +110,12 @@ test('a folder with an unused VIP is incomplete, until the user dismisses it', a
   await expect(page.getByText('Saved in this browser')).toBeVisible();
   await page.reload();
   await sign.click();
-  const list = page.getByRole('region', { name: /^Incomplete/ });
+  const list = page.getByRole('region', { name: /^Not confirmed/ });
   await expect(list).toContainText(
     '10.0.0.10 may belong to a host or the VIP, and was not used. notes.txt:1',
   );
   await expectAccessible(designer, 'incomplete import');
-  await list.getByRole('button', namedBy('problems:dismiss')).press('Enter');
+  await list.getByRole('button', namedBy('problems:confirmImport')).press('Enter');
   await expect(sign).toBeHidden();
   await expect(page.locator('body')).not.toBeFocused();
   await designer.undoButton().click();

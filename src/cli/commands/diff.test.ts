@@ -25,7 +25,7 @@ it('does not pass a health check that no master meets', async () => {
     status: 1,
     out: expect.stringContaining('may not meet'),
   });
-  expect((await runCli(`import ${file} -o c.json`)).out).toMatch(/^Incomplete/);
+  expect((await runCli(`import ${file} -o c.json`)).out).toMatch(/^Not confirmed/);
 });
 
 it('takes an empty quota as etcd’s default', async () => {

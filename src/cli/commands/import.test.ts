@@ -209,7 +209,7 @@ it('keeps two collected hosts with one address apart, and names one that was not
     ...hostRecordFile('m3', 'unreached'),
   });
   expect(said).toMatch(
-    /Incomplete.*\n.*no files from m3[^]*2 load balancers.*\n.*error: .*10\.0\.0\.5/,
+    /Not confirmed.*\n.*no files from m3[^]*2 load balancers.*\n.*error: .*10\.0\.0\.5/,
   );
 });
 
@@ -219,12 +219,12 @@ it('says each cause once, and the rest with --verbose', async () => {
     [
       /^Skipped/,
       /^Wrote/,
-      /^Incomplete: 1 part/,
+      /^Not confirmed: 1 point/,
       /lb1.*lb2.*no line break/,
       /-> d.json/,
       /2 load balancers, 3 masters/,
       /^Survives/,
-      /open questions/,
+      /--apply confirm/,
       /^--verbose/,
     ].map((line) => expect.stringMatching(line)),
   );

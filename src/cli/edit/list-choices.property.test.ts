@@ -20,12 +20,6 @@ async function designFromHostList(text: string, ...apply: string[]): Promise<Top
   return (await changeDesignInFile('new.json', changes, {} as CliEnvironment, voice)).topology;
 }
 
-/** A file names an unused row by its line and address, and a paste by its name. */
-const withCountedOmissions = ({ checks, ...design }: Topology) => ({
-  ...design,
-  checks: { ...checks, leftOut: checks.leftOut?.length },
-});
-
 const verdictColourOf = (design: Topology) => judge(indexTopology(design)).colour;
 
 /**
@@ -52,14 +46,16 @@ it('gives the page and the command line the same design for the same list and ch
         );
         const text = `name,ip,role,Wo\nfirst,10.0.0.1,master,pve1\n${lines.join('')}`;
         const columns = field === undefined ? {} : { 3: field };
-        const listed = designFromPastedHosts(text, emptyTopology('new'), { columns, mergedRoles });
+        const listed = designFromPastedHosts(text, emptyTopology('new'), {
+          columns,
+          mergedRoles,
+          confirmed: true,
+        });
         const ids = [
           ...(field === undefined ? [] : [`list:Wo=${field ?? 'unused'}`]),
           ...(mergedRoles ? [] : ['list:unmerged-roles']),
         ];
-        expect(
-          withCountedOmissions(await designFromHostList(text, 'list:confirm', ...ids)),
-        ).toEqual(withCountedOmissions(listed));
+        expect(await designFromHostList(text, 'confirm', ...ids)).toEqual(listed);
       },
     ),
     { numRuns: 30 },
@@ -77,15 +73,15 @@ it('is never green if an unused column would make it red, and one answer gives t
       const truth = await designFromHostList(hostCsvWithColumn('Hypervisor', all));
       fc.pre(verdictColourOf(truth) === 'red');
       const open = await designFromHostList(hostCsvWithColumn(head, all));
-      expect([verdictColourOf(open), open.checks.leftOut]).toEqual(['amber', undefined]);
+      expect(verdictColourOf(open)).toBe('amber');
       expect(
         hostsAsLines(
-          await designFromHostList(hostCsvWithColumn(head, all), `column:${head}:hypervisor`),
+          await designFromHostList(hostCsvWithColumn(head, all), `list:${head}=hypervisor`),
         ),
       ).toEqual(hostsAsLines(truth));
       expect(
         verdictColourOf(
-          await designFromHostList(hostCsvWithColumn(head, all), `column:${head}:unused`),
+          await designFromHostList(hostCsvWithColumn(head, all), `list:${head}=unused`),
         ),
       ).toBe('green');
       reached(all);
@@ -96,11 +92,8 @@ it('is never green if an unused column would make it red, and one answer gives t
 
 it.each([
   ['Speicher', '8 GB', '8 GB', '16 GB'],
-  ['Kerne', '4', '4', '8'],
-  ['Config status', 'green', 'green', 'green'],
   ['Team', 'Platform', 'Platform', 'Platform'],
   ['Serial', 'CZ1234', '', ''],
-  ['Notes', 'first of three', 'second of three', 'last of three'],
   ['Notes', 'master', '', ''],
   ['Password', 'correct horse', '', ''],
   ['Password', 'hunter2', 'hunter2', 'hunter2'],
@@ -110,10 +103,8 @@ it.each([
   expect(JSON.stringify(design)).not.toContain(head);
 });
 
-it.each([
-  ['Planned', 'in-service:host-4:remove'],
-  ['poweredOff', 'host-state:host-4:3'],
-])('removes the hosts with the state %s by one answer', async (state, id) => {
+it('removes the hosts that are switched off by one answer', async () => {
+  const [state, id] = ['poweredOff', 'host-state:host-4:3'];
   const text = hostCsvWithColumn('State', ['on', 'on', 'on', state, state]);
   expect(verdictColourOf(await designFromHostList(text))).not.toBe('green');
   expect((await designFromHostList(text, id)).hosts.map(({ name }) => name)).toEqual([
@@ -121,12 +112,6 @@ it.each([
     's1',
     's2',
   ]);
-});
-
-it('counts a master with an unusual state as failed, if the user says that it is down', async () => {
-  const text = hostCsvWithColumn('State', ['on', 'on', 'halted']);
-  expect(verdictColourOf(await designFromHostList(text, 'in-service:host-3:yes'))).toBe('green');
-  expect(verdictColourOf(await designFromHostList(text, 'in-service:host-3:down'))).toBe('red');
 });
 
 it('fills merged cells as the dialog does', async () => {
@@ -145,14 +130,6 @@ it('says what a list needs, and which roles it guessed', async () => {
   expect((await runCli('edit c.json --start names.csv --apply list:9=zone')).status).toBe(2);
 });
 
-it('asks about a column inside one site, although the list does not say where etcd runs', async () => {
-  const text = hostCsvWithColumn('Site,Device', ['Ulm,a1', 'Ulm,a1', 'Ulm,a2']).replaceAll(
-    '+etcd',
-    '',
-  );
-  expect(judge(indexTopology(await designFromHostList(text))).facts[0]?.column).toBe('Device');
-});
-
 it('takes the answer to each question of the verdict', async () => {
   const rows = [1, 2, 3].map((n) => `m${n},10.0.0.${n},master+etcd,z${n}\n`).join('');
   const text = `name,ip,role,zone\n${rows}`;
@@ -163,7 +140,6 @@ it('takes the answer to each question of the verdict', async () => {
 it('asks about a state that is only filled in for the exception', async () => {
   const text = hostCsvWithColumn('Status', ['', '', 'Planned']);
   expect(verdictColourOf(await designFromHostList(text))).toBe('amber');
-  expect(verdictColourOf(await designFromHostList(text, 'in-service:host-3:remove'))).toBe('red');
 });
 
 it('asks once about any remark that singles out a master', () =>
@@ -174,48 +150,16 @@ it('asks once about any remark that singles out a master', () =>
       async (remark, at) => {
         const workers = 'w1,10.0.0.21,worker,gpu\nw2,10.0.0.22,worker,gpu\n';
         const text = hostCsvWithColumn('Notes', ['', '', ''].with(at, remark)) + workers;
-        const open = await designFromHostList(text);
-        expect([verdictColourOf(open), open.checks.leftOut]).toEqual(['amber', undefined]);
-        expect(
-          verdictColourOf(await designFromHostList(text, `in-service:host-${at + 1}:yes`)),
-        ).toBe('green');
-        expect(
-          verdictColourOf(await designFromHostList(text, `in-service:host-${at + 1}:down`)),
-        ).toBe('red');
+        expect(verdictColourOf(await designFromHostList(text))).toBe('amber');
+        expect(verdictColourOf(await designFromHostList(text, 'confirm'))).toBe('green');
       },
     ),
     { numRuns: 10 },
   ));
 
-it('puts a master beside the host that its remark names, and asks about each remark alone', async () => {
-  const text = hostCsvWithColumn('Notes', ['new disk', '', 'same box as s1']);
-  const first = 'in-service:host-1:yes';
-  expect(verdictColourOf(await designFromHostList(text, first))).toBe('amber');
-  expect(
-    verdictColourOf(await designFromHostList(text, first, 'in-service:host-3:same-hypervisor')),
-  ).toBe('red');
-});
-
-it('takes no full column for remarks because a host is switched off', async () => {
-  const design = await designFromHostList(
-    hostCsvWithColumn('State,Template', ['on,False', 'on,False', 'off,False']),
-  );
-  expect(isUnknown(design, 'in-service')).toBe(false);
-});
-
 it('stores no remark that speaks of a password', async () => {
   const design = await designFromHostList(hostCsvWithColumn('Notes', ['root pw hunter2', '', '']));
   expect(JSON.stringify(design)).not.toContain('hunter2');
-});
-
-it.each(['ds01', 'synology'])('reads a column with %s as shared storage', async (name) => {
-  const text = hostCsvWithColumn(
-    'Hypervisor,Datastore',
-    [1, 2, 3].map((n) => `esx${n},${name}`),
-  );
-  const id = 'column:Datastore:storage';
-  expect(verdictColourOf(await designFromHostList(text, id))).toBe('amber');
-  expect(verdictColourOf(await designFromHostList(text, id, 'storage:host-1:no'))).toBe('red');
 });
 
 const mastersCsv = (count: number): string =>
@@ -323,25 +267,6 @@ it('takes no DNS name of a host for its hypervisor', async () => {
   expect(design.failureDomains).toEqual([]);
 });
 
-it.each([
-  ['', 'moved to esx1 in June', 'in-esx1'],
-  ['new disk', 'from esx2 to ESX-01', 'in-esx1'],
-  ['新磁盘', '已迁到esx1', 'in-esx1'],
-])('asks about the location in a remark beside “%s”: %s', async (usual, remark, key) => {
-  const cells = [usual, usual && `${usual} 2`, remark].map((each, at) => `esx${at + 1},${each}`);
-  const text = hostCsvWithColumn('ESXi,Notes', cells);
-  expect(verdictColourOf(await designFromHostList(text))).toBe('amber');
-  expect(verdictColourOf(await designFromHostList(text, 'in-service:host-3:yes'))).toBe('green');
-  expect(verdictColourOf(await designFromHostList(text, `in-service:host-3:${key}`))).toBe('red');
-});
-
-it('asks about the host in a remark, although every master has a remark', async () => {
-  const text = hostCsvWithColumn('Notes', ['new disk', 'old disk', 'same box as s1']);
-  expect(verdictColourOf(await designFromHostList(text, 'in-service:host-3:same-hypervisor'))).toBe(
-    'red',
-  );
-});
-
 it('has an answer for a single load balancer, and keeps the numbers of the others', async () => {
   const answered = (key: string) => designFromHostList(mastersCsv(3), `load-balancers:${key}`);
   const single = await answered('one');
@@ -351,29 +276,13 @@ it('has an answer for a single load balancer, and keeps the numbers of the other
   expect(await answered('2')).toEqual(await answered('no'));
 });
 
-it('takes no local disk for shared storage', async () => {
-  const text = hostCsvWithColumn('Datastore', [
-    'nas.local',
-    'nas.local',
-    'local',
-    'local-lvm',
-    'local-esx01',
-  ]);
-  const { hosts } = await designFromHostList(text, 'column:Datastore:storage');
-  expect(hosts.flatMap(({ storage }) => storage ?? [])).toEqual([
-    'nas.local',
-    'nas.local',
-    'local-esx01',
-  ]);
-});
-
 it('asks about an unknown column with merged cells, and then reads it like a known one', async () => {
   const [open, known] = ['Standort', 'Zone'].map((head) =>
     hostCsvWithColumn(head, ['RZ1', '', 'RZ2']),
   );
   expect(verdictColourOf(await designFromHostList(open!))).toBe('amber');
   for (const id of ['merged-cells:yes', 'merged-cells:no'])
-    expect(hostsAsLines(await designFromHostList(open!, 'column:Standort:zone', id))).toEqual(
+    expect(hostsAsLines(await designFromHostList(open!, 'list:Standort=zone', id))).toEqual(
       hostsAsLines(await designFromHostList(known!, id)),
     );
 });

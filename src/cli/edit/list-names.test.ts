@@ -2,7 +2,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { topologySchema } from '../../design/model/topology.ts';
 import { importFiles } from '../../testing/imports/imported.ts';
-import { designFromPastedHosts, hostsAsLines } from '../../testing/edits/pasted-rows.ts';
+import { designFromPastedHosts } from '../../testing/edits/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
@@ -23,54 +23,23 @@ function startFrom(text: string, ...ids: string[]) {
 
 const savedDesign = () => topologySchema.parse(JSON.parse(readFileSync('d.json', 'utf8')));
 
-const numbered = 'fra-cp-01 fra-cp-02 muc-cp-01 muc-cp-02 ber-cp-01 ber-cp-02';
-
 it.each([
-  ['prod-cp1 prod-cp2 test-cp1', 'prod, test'],
-  ['K8SPRDM1 K8SPRDM2 K8STSTM1', 'prd, tst'],
-  ['cp1 cp2 uat-cp1', 'uat, …'],
-  ['lab-prod-1 lab-prod-2 lab-dev-1', 'prod, dev'],
-  ['prod-1,A prod-2,A prod-3,A qa-1,B qa-2,B qa-3,B', 'prod, qa'],
-  ['shop-cp1 shop-cp2 shop-cp3 erp-cp1 erp-cp2 erp-cp3', 'shop, erp'],
-  ['shop-cp1,A shop-cp2,A shop-cp3,B erp-cp1,A erp-cp2,B erp-cp3,B', 'shop, erp'],
-  ['p-cp1 p-cp2 p-cp3 t-cp1 t-cp2 t-cp3', 'p, t'],
-  ['prod-1 prod-2 prod-3', undefined],
-  [numbered, undefined],
-  ['cp-a cp-b cp-c', undefined],
-  ['dc1-cp,DC1 dc2-cp,DC2 lab-cp,Lab', undefined],
-  ['fra-1,West fra-2,West fra-3,West ber-1,East ber-2,East ber-3,East', undefined],
-])('asks of the masters %s about the clusters %s', async (masters, values) => {
+  ['prod-cp1 prod-cp2 test-cp1', true],
+  ['K8SPRDM1 K8SPRDM2 K8STSTM1', true],
+  ['cp1 cp2 uat-cp1', true],
+  ['lab-prod-1 lab-prod-2 lab-dev-1', true],
+  ['prod-1,A prod-2,A prod-3,A qa-1,B qa-2,B qa-3,B', true],
+  ['shop-cp1 shop-cp2 shop-cp3 erp-cp1 erp-cp2 erp-cp3', true],
+  ['shop-cp1,A shop-cp2,A shop-cp3,B erp-cp1,A erp-cp2,B erp-cp3,B', true],
+  ['p-cp1 p-cp2 p-cp3 t-cp1 t-cp2 t-cp3', true],
+  ['prod-1 prod-2 prod-3', false],
+  ['fra-cp-01 fra-cp-02 muc-cp-01 muc-cp-02', true],
+  ['cp-a cp-b cp-c', false],
+  ['dc1-cp,DC1 dc2-cp,DC2 lab-cp,Lab', false],
+  ['fra-1,West fra-2,West fra-3,West ber-1,East ber-2,East ber-3,East', true],
+])('asks whether the masters %s are one cluster: %s', async (masters, isAsked) => {
   const { status, out } = await startFrom(`${listOf(masters)}kube-vip,10.0.0.99,api\n`);
-  expect(status).toBe(0);
-  expect(/“name” \((.*)\)\? If these are separate/.exec(out)?.[1]).toBe(values);
-});
-
-it.each([
-  ['column:name:unused', 0],
-  ['column:name:1', 0],
-  ['column:unused', 0],
-  ['column:name:planet', 2],
-  ['column:other:unused', 2],
-])('answers the unasked %s with the exit code %i', async (id, status) => {
-  expect(await startFrom(listOf(numbered), id)).toMatchObject({ status });
-});
-
-it('makes racks of an unasked part of the names, also in a later edit', async () => {
-  await startFrom(listOf(numbered));
-  await runCli('edit d.json --apply column:name:rack');
-  expect(hostsAsLines(savedDesign())).toContain('fra-cp-02 10.0.0.2 control-plane etcd 02');
-});
-
-it('forgets the name part of a removed host', async () => {
-  await startFrom(listOf(numbered));
-  await runCli('edit d.json --remove ber-cp-02');
-  expect(savedDesign().checks.unknown?.filter(({ cell }) => cell)).toHaveLength(5);
-});
-
-it('takes the answer about a column while the question about names comes first', async () => {
-  const { out } = await startFrom(listOf('prod-1,b1 prod-2,b1 qa-1,b2', 'Box'), 'column:Box:rack');
-  expect(hostsAsLines(savedDesign())).toContain('qa-1 10.0.0.3 control-plane etcd b2');
-  expect(out).toContain('(prod, qa)');
+  expect([status, out.includes('belong to one cluster')]).toEqual([0, isAsked]);
 });
 
 const rke2 = `${listOf('s1 s2 s3', '', 'RKE2 server')}lb,10.0.0.7,lb1\nlb,10.0.0.8,lb2\nvip,10.0.0.9,api\n`;
@@ -84,9 +53,9 @@ it.each(['list.csv', 'd.json'])('gives %s the installer of the masters’ role',
 it.each(['', ',prod'])('asks which to use of RKE2 and k3s, with the cell “%s”', async (cell) => {
   const rows = ['role,name', 'rke2 server,core1', 'rke2 server,core2', 'k3s server,edge1'];
   const list = rows.map((row, at) => row + (at === 0 && cell ? ',cluster' : cell)).join('\n');
-  expect((await startFrom(list)).out).toMatch(/^Incomplete[^]*several clusters/);
+  expect((await startFrom(list)).out).toMatch(/^Not confirmed[^]*several clusters/);
   const { out } = await startFrom(list, 'list:role:installer:k3s=skip');
-  expect(out).not.toContain('Incomplete');
+  expect(out).not.toContain('Not confirmed');
   expect(savedDesign()).toMatchObject({ cluster: { installer: 'rke2' }, hosts: [{}, {}] });
 });
 

@@ -12,26 +12,29 @@ const checkResultOf = async (file: string): Promise<{ colour: string; verdict: s
 
 async function importText(file: string, text: string) {
   writeFileSync(file, text);
-  return runCli(`import ${file} -o ${file}.json`);
+  return runCli(`import ${file} -o ${file}.json --force`);
 }
 
 describe('a list', () => {
-  it('with guessed masters is amber until left-out:dismiss', async () => {
-    const rows = [
-      'oak,master+etcd,10.0.0.1',
-      'elm,,10.0.0.2',
-      'ash,,10.0.0.3',
-      'api,kube-vip,10.0.0.9',
-    ];
-    await importText('guessed.csv', ['name,role,ip', ...rows].join('\n'));
-    expect((await checkResultOf('guessed.csv.json')).colour).toBe('amber');
-    await runCli('edit guessed.csv.json --apply left-out:dismiss');
-    expect((await checkResultOf('guessed.csv.json')).colour).toBe('green');
-  });
+  it.each(['confirm', 'list:confirm', 'left-out:dismiss'])(
+    'with guessed masters is amber until %s',
+    async (id) => {
+      const rows = [
+        'oak,master+etcd,10.0.0.1',
+        'elm,,10.0.0.2',
+        'ash,,10.0.0.3',
+        'api,kube-vip,10.0.0.9',
+      ];
+      await importText('guessed.csv', ['name,role,ip', ...rows].join('\n'));
+      expect((await checkResultOf('guessed.csv.json')).colour).toBe('amber');
+      await runCli(`edit guessed.csv.json --apply ${id}`);
+      expect((await checkResultOf('guessed.csv.json')).colour).toBe('green');
+    },
+  );
 
   it.each([
-    ['apiserver', 2, ['row', 'address']],
-    ['master-3', 3, []],
+    ['apiserver', 2, ['guessed-line', 'row', 'address']],
+    ['master-3', 3, ['guessed-cluster']],
   ])('with a second table that has %s has %i masters', async (name, count, kinds) => {
     const first =
       '| Name | Role | IP |\n|-|-|-|\n| m1 | master | 10.0.0.1 |\n| m2 | master | 10.0.0.2 |';
@@ -39,7 +42,7 @@ describe('a list', () => {
     await importText(`${name}.md`, `## Graz\n\n${first}\n\n## Linz\n\n${second}\n`);
     const { components, checks } = designIn(`${name}.md.json`);
     expect(components.filter(({ kind }) => kind === 'control-plane')).toHaveLength(count);
-    expect((checks.leftOut ?? []).map(({ kind }) => kind)).toEqual(kinds);
+    expect(new Set(checks.leftOut?.map(({ kind }) => kind))).toEqual(new Set(kinds));
   });
 
   it('reports a name that no host can have, and stays complete', async () => {

@@ -38,7 +38,7 @@ it.each([
 ])('fills variables from a named %s (%#)', async (env, text, files) => {
   const { addresses, said } = await importWithEnv(env, text, files);
   expect(addresses).toBe('10.7.0.10 10.7.0.21 10.7.0.22');
-  expect(said).not.toMatch(/Incomplete|Skipped/);
+  expect(said).not.toMatch(/Not confirmed|Skipped/);
 });
 
 it.each([
@@ -46,13 +46,13 @@ it.each([
   ['an address is not used', `${plain}MASTER3=10.7.0.23\n`, undefined],
   ['the file only lies in the folder', plain, 'lb'],
 ])('is incomplete if %s', async (_, text, files) => {
-  expect((await importWithEnv('prod.env', text, files)).said).toMatch(/^Incomplete/);
+  expect((await importWithEnv('prod.env', text, files)).said).toMatch(/^Not confirmed/);
 });
 
 it('keeps secrets out of the design and its notes', async () => {
   const text = `${plain}VRRP_PASS=hunter2\nDB_URL=pg://me:hunter2@10.7.0.99/db\n`;
   const { said, design } = await importWithEnv('.env', text);
-  expect(said + design).not.toMatch(/hunter2|10\.7\.0\.99|Incomplete/);
+  expect(said + design).not.toMatch(/hunter2|10\.7\.0\.99|Not confirmed/);
 });
 
 const expandWithEnvs = (file: string, text: string, ...envs: string[]) =>
@@ -104,7 +104,7 @@ it('gives each host the values of its own file', async () => {
     { name: 'lb1', priority: 110 },
     { name: 'lb2', priority: 120 },
   ]);
-  expect(out + err).not.toMatch(/Incomplete|Not used/);
+  expect(out + err).not.toMatch(/Not confirmed|Not used/);
   const compared = await runCli('diff d.json all');
   expect(compared).toMatchObject({ status: 2, out: expect.stringContaining('M1 has no value') });
 });
@@ -112,7 +112,7 @@ it('gives each host the values of its own file', async () => {
 it('does not give a host the values of another one, and names the unused file', async () => {
   const { out, err, balancers } = await importBalancerPair('all/lb1/.env');
   expect(balancers).toHaveLength(2);
-  expect(out).toMatch(/^Incomplete.*\n.*lb2\/haproxy.cfg.*M1, M2.*\n.*lb2\/keepalived.conf/);
+  expect(out).toMatch(/^Not confirmed.*\n.*lb2\/haproxy.cfg.*M1, M2.*\n.*lb2\/keepalived.conf/);
   expect(err).toContain('Not used: all/lb2/.env.');
 });
 

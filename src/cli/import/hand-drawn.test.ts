@@ -24,7 +24,7 @@ it.each([
 ])('“%s” asks once to compare the hosts, and the import is complete', async (line) => {
   const { status, out, err } = await runCli(line);
   expect([status, `${out}${err}`.split(request).length - 1]).toEqual([0, 1]);
-  expect(`${out}${err}`).not.toContain('Incomplete');
+  expect(`${out}${err}`).not.toContain('Not confirmed');
 });
 
 it('does not ask about a diagram with an embedded design', async () => {

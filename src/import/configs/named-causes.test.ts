@@ -136,14 +136,13 @@ describe('a table', () => {
   it.each([
     ['Status', 'up', 1, []],
     ['Status', 'Off', 0, []],
-    ['Status', 'standby', 1, ['Status']],
-    ['Firewall status', 'off', 1, ['Firewall status']],
+    ['Status', 'standby', 1, ['guessed-state m3']],
+    ['Firewall status', 'off', 1, ['guessed-state m3']],
   ])('counts or asks about the %s “%s”', async (head, state, tolerated, asked) => {
     const rows = linePerMaster((n) => `m${n},10.0.0.1${n},master,${n === 3 ? state : 'up'}`);
     const read = await importHostTable(`${rows}vip,10.0.0.100,VIP,\n`, `,${head}`);
     expect(computeVerdict(indexTopology(read.topology)).tolerates.host?.tolerated).toBe(tolerated);
-    expect(read.leftOut).toEqual([]);
-    expect(read.topology.checks.unknown?.flatMap(({ column }) => column ?? [])).toEqual(asked);
+    expect(read.leftOut).toEqual(asked);
   });
 
   it.each([

@@ -54,14 +54,6 @@ it.each([
   ['# hyperv-a\n10.0.0.1 cp-1\n# hyperv-b\n10.0.0.2 cp-2', onHyperV],
   ['# Our hosts\n10.0.0.1 cp-1 # hyperv-a\n10.0.0.2 cp-2 # hyperv-b', onHyperV],
   ['127.0.0.1 localhost\n# hyperv-a\n10.0.0.1 cp-1\n# hyperv-b\n10.0.0.2 cp-2', onHyperV],
-  [
-    'Homelab\npve1: k3s-server-1, k3s-agent-1\npve2: k3s-server-2, truenas',
-    ['k3s-agent-1 worker pve1', 'k3s-server-1 M pve1', 'k3s-server-2 M pve2', 'truenas pve2'],
-  ],
-  [
-    'Leeds (primary)\n  cp-1\n  worker-[01-02]\nYork (DR)\n  cp-2',
-    ['cp-1 M Leeds', 'cp-2 M York', 'worker-01 worker Leeds', 'worker-02 worker Leeds'],
-  ],
   ['||Host||IP||Role||Site||\n|cp-1|10.0.0.1|master|Leeds|\n|cp-2|10.0.0.2|master|York|', two],
   [
     '┌──┬──┬──┐\n│ name │ type │ site │\n╞══╪══╪══╡\n│ cp-1 │ lxc │ Hull │\n└──┴──┴──┘',
@@ -74,14 +66,32 @@ it.each([
   ],
   ['Name,IP,RAM\ncp-1,10.0.0.1 fe80::1 10.244.0.0,8\n,,8', ['cp-1 10.0.0.1 M']],
   ['masters: ash, elm\nworkers: oak', ['ash M', 'elm M', 'oak worker']],
-  ['edge-01  10.9.0.5  control-plane,etcd,worker  Leeds', ['edge-01 10.9.0.5 M worker Leeds']],
-  ['host,role,location\na1,master,HQ\nb1,MySQL master,HQ', ['a1 M HQ', 'b1 HQ']],
 ])('reads %j alike in every way', async (text, hosts) => {
   for (const design of await openAndPaste(text)) {
     expect(hostsAsLines(design).map((line) => line.replace('control-plane etcd', 'M'))).toEqual(
       hosts,
     );
     expect(design.checks.leftOut ?? []).toEqual([]);
+  }
+});
+
+it.each([
+  [
+    'Homelab\npve1: k3s-server-1, k3s-agent-1\npve2: k3s-server-2, truenas',
+    ['k3s-agent-1 worker pve1', 'k3s-server-1 M pve1', 'k3s-server-2 M pve2', 'truenas pve2'],
+  ],
+  [
+    'Leeds (primary)\n  cp-1\n  worker-[01-02]\nYork (DR)\n  cp-2',
+    ['cp-1 M Leeds', 'cp-2 M York', 'worker-01 worker Leeds', 'worker-02 worker Leeds'],
+  ],
+  ['edge-01  10.9.0.5  control-plane,etcd,worker  Leeds', ['edge-01 10.9.0.5 M worker Leeds']],
+  ['host,role,location\na1,master,HQ\nb1,MySQL master,HQ', ['a1 M HQ', 'b1 HQ']],
+])('reads %j alike in every way, and asks to confirm it', async (text, hosts) => {
+  for (const design of await openAndPaste(text)) {
+    expect(hostsAsLines(design).map((line) => line.replace('control-plane etcd', 'M'))).toEqual(
+      hosts,
+    );
+    expect(design.checks.leftOut).toBeDefined();
   }
 });
 
@@ -128,27 +138,26 @@ it('asks which of two columns has the locations', async () => {
     'name,role,Zone,Site\nm1,master,LAN,Leeds\nm2,master,DMZ,Leeds\nm3,master,DMZ,York',
   );
   expect(read.topology.failureDomains).toEqual([]);
-  const asked = read.topology.checks.unknown?.flatMap(({ column }) => column ?? []);
-  expect([...new Set(asked)]).toEqual(['Zone', 'Site']);
+  expect(read.topology.checks.leftOut?.map(({ about }) => about)).toEqual(['Zone', 'Site']);
 });
 
 it('names comments of a hosts file that divide the masters', async () => {
   const { leftOut } = await importFiles({
     hosts: '# Old mill\n10.0.0.1 cp-1\n# York\n10.0.0.2 cp-2',
   });
-  expect(leftOut).toEqual(['comment Old mill', 'comment York']);
+  expect(leftOut).toEqual(['guessed-line 2', 'guessed-line 4']);
 });
 
 it.each([
   ['“cp-1, master, Paris”', 'Paris: 2 masters, 60 workers\nLyon: 1 master\netcd is stacked'],
-  ['rows and 40 columns', masters + 'w1,worker,10.0.0.3,York\n'.repeat(2_100)],
-  ['40 columns', masters.replaceAll('\n', `${',x'.repeat(44)}\n`)],
+  ['2000 rows', masters + 'w1,worker,10.0.0.3,York\n'.repeat(2_100)],
+  ['40 filled columns', masters.replaceAll('\n', `${',x'.repeat(44)}\n`)],
   ['Terraform file is too long', `locals {\n${'  a = 1\n'.repeat(70_000)}}`],
 ])('refuses with the reason: %s', async (reason, text) => {
   await expect(importHostList(text)).rejects.toThrow(reason);
 });
 
-it('gives each row an element or an entry of “Incomplete”', async () => {
+it('gives each row an element or an entry of “Not confirmed”', async () => {
   const shapes = [
     'N,worker,A,York',
     'N,,A,',

@@ -22,6 +22,9 @@ describe('a role cell with further words', () => {
     'HAProxy (also master)',
     'HAProxy (also CP)',
     'HAProxy (etcd witness)',
+    'worker, monitoring',
+    'HAProxy (port 6443)',
+    'MySQL master',
     '控制+计算节点',
     '工作节点（兼 etcd）',
   ])('marks the row as a guess: %s', async (cell) => {
@@ -32,15 +35,10 @@ describe('a role cell with further words', () => {
 
   it.each([
     'worker (GPU)',
-    'database worker',
-    'worker, monitoring',
-    'worker (AWS load balancer controller)',
-    'MySQL master',
-    'HAProxy (master)',
-    'HAProxy (keepalived master)',
-    'HAProxy (port 6443)',
-    'HAProxy (for kube-apiserver)',
-    'master (external etcd)',
+    'bastion',
+    'Load balancer (HAProxy)',
+    'HAProxy (backup)',
+    'etcd (embedded)',
   ])('raises no doubt: %s', async (cell) => {
     const text = listOf('m1,master', 'e1,etcd', `tower,${cell}`);
     for (const { leftOut } of await importedAndPasted(text)) expect(leftOut).toEqual([]);
@@ -130,10 +128,10 @@ describe('a line that is no host', () => {
     '## To do\n\n- etcd needs snapshots\n- master upgrade pending\n',
     '## How a request travels\n\n1. kubectl calls the VIP\n2. HAProxy picks a master\n3. etcd stores the change\n',
   ])('is a sentence below the hosts: %j', async (steps) => {
-    for (const { topology, notes } of await importedAndPasted(`${hosts}\n${steps}`)) {
+    for (const { topology, leftOut } of await importedAndPasted(`${hosts}\n${steps}`)) {
       expect(topology.hosts.map(({ name }) => name)).toEqual(['cp1', 'cp2', 'cp3']);
       expect(topology.failureDomains).toEqual([]);
-      expect(notes).toMatch(/etcd needs snapshots|kubectl calls the VIP/);
+      expect(leftOut).toContain('guessed-line 10');
     }
   });
 

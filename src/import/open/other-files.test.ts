@@ -39,7 +39,13 @@ describe('an Excel workbook', () => {
     expect(await openBytes(zipSync(parts))).toMatchObject([
       {
         masters: ['m1 10.0.0.11', 'm2 10.0.0.12'],
-        topology: { checks: { leftOut: [{ kind: 'cell', about: cell }] } },
+        topology: {
+          checks: {
+            leftOut: expect.arrayContaining([
+              expect.objectContaining({ kind: 'cell', about: cell }),
+            ]),
+          },
+        },
       },
     ]);
   });

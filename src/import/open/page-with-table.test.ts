@@ -81,7 +81,7 @@ describe.each([ranges, '<table>\n<tr><td>cp-1</td><td>master</td></tr>\n</table>
 
 it('marks an unreadable table beside the table that is used', async () => {
   const workers = tableOf('Pool | Range', ['general | 10.20.1.1 and up']);
-  expect(await outcomeOf(withAddresses(3), '## More\n', workers, pipeline)).toMatchObject({
+  expect(await outcomeOf(withAddresses(3), '\n', workers, pipeline)).toMatchObject({
     hosts: 3,
     marks: ['table'],
   });
@@ -105,12 +105,7 @@ it('names only a contradicting table beside an embedded design', async () => {
 });
 
 it.each([cluster, pipeline])('stores the place of a table without its folders', async (diagram) => {
-  const text = page(
-    withAddresses(2),
-    '## More\n',
-    'Pool | Range\n---|---\nall | 10.20.1.1\n',
-    diagram,
-  );
+  const text = page(withAddresses(2), '\n', 'Pool | Range\n---|---\nall | 10.20.1.1\n', diagram);
   const { result } = await openText(text, 'page.md', { path: '/home/ann/page.md' });
   expect(result.design!.topology.checks.leftOut).toMatchObject([
     { place: expect.stringMatching(/^page\.md:\d+$/) },

@@ -26,9 +26,9 @@ it('uses a column of sites, or keeps it open until the user gives it a meaning',
       const design = pasteHostList(empty, text);
       const isKnown = ['location', 'Room'].includes(head);
       expect(design.failureDomains.length > 0).toBe(isKnown);
-      expect(design.checks.unknown?.[0]?.column).toBe(isKnown ? undefined : head);
+      expect(design.checks.leftOut?.[0]?.about).toBe(isKnown ? undefined : head);
       expect(
-        pasteHostList(design, text, { columns: { 2: 'zone' } }).checks.unknown,
+        pasteHostList(design, text, { columns: { 2: 'zone' } }).checks.leftOut,
       ).toBeUndefined();
     }),
     { numRuns: 40 },
@@ -75,7 +75,7 @@ it.each(['infra', 'storage'])('reads the role %s as a worker', (role) => {
   expect(hostsAsLines(applyHostRows(empty, `name,role\na,${role}`))).toEqual(['a worker']);
 });
 
-it('is incomplete until a host with an empty role cell has a role', () => {
+it('is not confirmed until a host with an empty role cell has a role', () => {
   let design = empty;
   const marks = ['', '', 'master', ''].map((role) => {
     const text = `name,role\nbert,${role}\nanna,master`;

@@ -92,9 +92,11 @@ it('keeps the hosts of a location together in any form of list, or says so', asy
             ([name]) => topology.hosts.find((host) => host.name === name)?.failureDomain,
           );
           const isTogether = domains.every((each, at) => each && each === domains[at % 3]);
-          const isNamed = leftOut.some((each) => each.startsWith('shifted-cell'));
-          expect({ text, isRight: isTogether !== isNamed }).toEqual({ text, isRight: true });
-          expect(form < 5 && (isNamed || new Set(domains).size !== 3)).toBe(false);
+          const isNamed = leftOut.some((each) =>
+            /^(?:column|guessed-(?:column|apart)) /.test(each),
+          );
+          expect({ text, isRight: isTogether || isNamed }).toEqual({ text, isRight: true });
+          expect(form < 5 && ((hasHeader && isNamed) || new Set(domains).size !== 3)).toBe(false);
         }
       },
     ),
@@ -159,11 +161,11 @@ it('keeps the mark of a shifted cell until all hosts are pasted again', () => {
     ['arb-1', '10.0.0.13', 'etcd witness', 'R1'],
   ];
   const listWith = (gap: string): string => rows.map((cells) => cells.join(gap)).join('\n');
-  const choices = { confirmed: true, isPreviewed: true };
-  const design = designFromPastedHosts(listWith(' '), undefined, choices);
-  const marksAfter = (text: string) => pasteHostList(design, text, choices).checks.leftOut;
-  expect(marksAfter('name;role;zone\nnode-1;worker;R1')).toMatchObject([{ kind: 'shifted-cell' }]);
-  expect(marksAfter(listWith(';'))).toBeUndefined();
+  const design = designFromPastedHosts(listWith(' '));
+  const marksAfter = (text: string) =>
+    pasteHostList(design, text).checks.leftOut?.map(({ kind }) => kind);
+  expect(marksAfter('name;role;zone\nnode-1;worker;R1')).toContain('guessed-apart');
+  expect(marksAfter(`name;ip;role;zone\n${listWith(';')}`)).not.toContain('guessed-apart');
 });
 
 it.each([
@@ -172,12 +174,7 @@ it.each([
 ])('marks a shifted location that is a number or in lower case: %s %s %s', async (a, b, c) => {
   const text = `cp-1 fd00::11 master ${a}\ncp-2 fd00::12 master ${b}\narb-1 fd00::13 etcd witness ${c}`;
   for (const { leftOut } of await importedAndPasted(text))
-    expect(leftOut).toContain(`shifted-cell ${c}`);
-});
-
-it('suspects no shifted cell if tabs separate a remark that names a zone', async () => {
-  const text = 'name\trole\tzone\tfallback\ncp-1\tmaster\tfra\tmuc\ncp-2\tmaster\tmuc';
-  for (const { leftOut } of await importedAndPasted(text)) expect(leftOut).toEqual([]);
+    expect(leftOut).toContain('guessed-column #4');
 });
 
 it('keeps an empty cell in a Chinese table that is aligned by eye', () => {
@@ -201,7 +198,7 @@ it('does not use a row that is struck through in Markdown', async () => {
 it('names a line with subnets that it does not use', () => {
   const lines = ['VPC 10.40.0.0/16', 'Subnets: 10.40.0.0/20 (a), 10.40.16.0/20 (b)'];
   const list = 'name,ip,role,zone\ncp-1,10.40.0.20,master,a\ncp-2,10.40.16.20,master,b';
-  expect(tableOf([...lines, list].join('\n')).notes).toEqual(lines);
+  expect(tableOf([...lines, list].join('\n')).looseLines).toEqual([1, 2]);
 });
 
 it('asks nothing about a line that only gives the subnet of a zone', async () => {

@@ -70,7 +70,7 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
   'lvs-on-masters': [/^Fails if kube-apiserver on cp1 stops/, ['nat-between-masters']],
   'masters-without-kubeadm': [needsSecond, [], { members: three }],
   'names-and-addresses': [
-    /^Incomplete/,
+    /^Not confirmed/,
     ['lb/tcp-check'],
     { leftOut: ['unmatched 10.0.0.21', 'unmatched 10.0.0.22', 'unmatched 10.0.0.23'] },
   ],
@@ -91,7 +91,7 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
     { topology: { components: expect.arrayContaining([expect.objectContaining({ port: 8443 })]) } },
   ],
   'rke2-advertise-address': [
-    /^Incomplete: .* Survives any one host\./,
+    /^Not confirmed: .* Survives any one host\./,
     ['control-plane/bind-address'],
     { leftOut: ['unjudged advertise-address'] },
   ],

@@ -1,6 +1,7 @@
 import { strFromU8, strToU8, zipSync } from 'fflate';
 import { placeFields } from '../../design/commands/table/words.ts';
-import { readTable, tableLimits } from '../../design/commands/table/read-table.ts';
+import { readTable } from '../../design/commands/table/read-table.ts';
+import { tableLimits } from '../../design/commands/table/table-from-cells.ts';
 import { cellsToTsv } from '../../design/commands/table/write-rows.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { unzipUpTo } from '../../design/persistence/unzip-up-to.ts';
@@ -16,6 +17,8 @@ const texts = localizedTexts({
   noHosts:
     'No sheet of {file} lists hosts with their names, addresses and roles. Copy the rows and paste them, to choose the columns yourself.',
 });
+
+export const damagedWorkbook = texts.damaged;
 
 const mostBytes = 20_000_000;
 const mostCells = 2_000_000;

@@ -41,7 +41,7 @@ export function designFromPastedHosts(
   design = blankTopology(),
   choices: ListChoices = {},
 ): Topology {
-  const list = parseHostList(parsePastedTable(text), { confirmed: true, ...choices });
+  const list = parseHostList(parsePastedTable(text), choices);
   return runCommands(design, listPasteCommand(planListPaste(design, [list], true, text)));
 }
 

@@ -14,7 +14,7 @@ const designs = fc.oneof(
 const kinds = fc.constantFrom('row', 'guessed-role', 'file', 'kind-of-a-later-version');
 const verdictOf = (design: Topology) => judge(indexTopology(design));
 
-it('is amber instead of green until the user dismisses what an import left out', () => {
+it('is amber instead of green until the user confirms what an import left out', () => {
   let greens = 0;
   fc.assert(
     fc.property(designs, kinds, (design, kind) => {
@@ -27,7 +27,7 @@ it('is amber instead of green until the user dismisses what an import left out',
       expect([found.colour, found.facts]).toEqual(
         isGreen ? ['amber', [{ fact: 'left-out' }]] : [whole.colour, whole.facts],
       );
-      const after = isGreen ? answerFirstQuestion(incomplete, 'They don’t matter').after : design;
+      const after = isGreen ? answerFirstQuestion(incomplete, 'Confirm import').after : design;
       expect(verdictOf(after).colour).toBe(whole.colour);
     }),
   );

@@ -6,8 +6,10 @@ import {
   mostCellsFitField,
   type ColumnFields,
   type Rows,
+  type Table,
 } from './column-fields.ts';
-import { fieldOfHeader, placeFields, type TableField } from './words.ts';
+import { locationKindOfLabel } from './headings.ts';
+import { fieldOfHeader, locationInCell, placeFields, type TableField } from './words.ts';
 
 /** Matches a typical Linux interface name, such as `eth0` or `ens192`, or an empty cell. */
 export const usualInterface = /^(?:(?:eth|en[ops]|em|bond|vlan)\d[a-z\d.]*)?$/;
@@ -45,8 +47,11 @@ function hasRemarksOrSizes(rows: Rows, column: number): boolean {
   );
 }
 
-/** Guesses the fields: addresses and roles by their form, other columns by the usual order. */
-export function guessColumnFields(rows: Rows): ColumnFields {
+/**
+ * Guesses the fields: addresses, roles and locations such as `rack-1` by their form, other columns by
+ * the usual order.
+ */
+export function guessColumnFields(rows: Rows): Pick<Table, 'fields' | 'guessedPlaces'> {
   const width = rows[0]?.length ?? 0;
   const fields: (TableField | null)[] = Array.from({ length: width }, () => null);
   const assignFirstFit = (field: TableField): void => {
@@ -93,6 +98,17 @@ export function guessColumnFields(rows: Rows): ColumnFields {
       rows.filter((row) => hasRoleWord(row[column])).length * 2 > rows.length,
   );
   if (phrases >= 0 && !fields.includes('role')) fields[phrases] = 'role';
-  for (const field of ['zone', 'rack'] as const) if (!fields.includes(field)) assignFirstFit(field);
-  return fields.map((field, at) => (labels.has(at) ? null : field));
+  for (const [at, taken] of fields.entries()) {
+    const cells = taken ? [] : rows.flatMap((row) => locationInCell('zone', row[at]) || []);
+    const [kind, other] = new Set(cells.map(locationKindOfLabel));
+    if (kind && !other && cells.every(locationKindOfLabel) && !fields.includes(kind))
+      fields[at] = kind;
+  }
+  const open = (['zone', 'rack'] as const).filter((field) => !fields.includes(field));
+  for (const field of open) assignFirstFit(field);
+  const guessedPlaces = open.filter((field) => fields.includes(field));
+  return {
+    fields: fields.map((field, at) => (labels.has(at) ? null : field)),
+    ...(guessedPlaces[0] && { guessedPlaces }),
+  };
 }

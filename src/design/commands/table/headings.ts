@@ -13,6 +13,8 @@ import {
  * The kind of location that a heading implies: `hypervisor` for `pve1`, `zone` for `Site Leeds`.
  */
 export function locationKindOfLabel(label: string): PlaceField | undefined {
+  const chinese = /^\w{1,4}(机房|机柜|可用区)$|^(机房|机柜|可用区)\w{1,4}$/.exec(label);
+  if (chinese) return fieldOfHeader(chinese[1] ?? chinese[2]!) as PlaceField;
   const words = label.match(/\p{L}+/gu) ?? [];
   // The label must name one location. “Proxmox hosts” does not.
   const isOne = /\d$|[ _-][a-z]$/i.test(label) || /^(?:[Ss]ite|[Zz]one|DC):? \p{Lu}/u.test(label);
@@ -32,19 +34,6 @@ export function isRoleLabel(label: string): boolean {
     locationKindOfLabel(label) === undefined &&
     roleOfLabel(label) !== undefined
   );
-}
-
-/**
- * The word of a phrase that can name a location, so that “runs on esx1” and “also runs on esx1” are
- * one location. A name such as “Rack 3” is returned whole.
- */
-export function locationInPhrase(cell: string): string {
-  const names = cell.match(/[a-z][\w-]*(?:\.[\w-]+)*/gi)?.filter(locationKindOfLabel) ?? [];
-  if (names.length === 1 && !/\d/.test(cell.replace(names[0]!, ''))) return names[0]!;
-  const words = cell.split(' ');
-  const ordinary = words.filter((word) => /^\p{Ll}{2,}$/u.test(word) && !fieldOfHeader(word));
-  if (words.length < 3 || ordinary.length < 2) return cell;
-  return words.slice(/^.$|^\d+$/.test(words.at(-1)!) ? -2 : -1).join(' ');
 }
 
 function roleOfLabel(label: string): string | undefined {
@@ -141,7 +130,7 @@ export function applyHeadingRows(table: Table): Table {
     if (label === undefined) headings.push(above);
     else if (isHeaded && at + 1 < rows.length && labels[at + 1] === undefined)
       above = isTitle ? [] : [label];
-    // A single word can be a host. `withUnusedLines` reports longer texts.
+    // A single word can be a host. `looseLinesOf` reports longer texts.
     else if (at > 0 && /^[\p{L}\d._-]+$/u.test(label) && !isSentence(label)) unread.push(label);
   }
   const hosts = rows.filter((_row, at) => labels[at] === undefined);

@@ -10,6 +10,18 @@ export type Separator = (typeof separators)[number];
 /** Whether people also write `separator` inside a cell, as in `etcd witness` or `master,etcd`. */
 export const isAmbiguous = (separator: Separator): boolean => !/[\t;|]/.test(separator);
 
+/**
+ * Removes the empty cells with which spreadsheets pad a list, so that they count towards no limit: lines
+ * of only separators, and `most` or more separators at the end of a line. The numbers of the lines stay.
+ */
+export function withoutPadding(text: string, most: number): string {
+  return text
+    .replace(/(?<![,;\t])[,;\t]+(?=\r?$)/gm, (run, at: number) =>
+      run.length >= most || at === 0 || text[at - 1] === '\n' ? '' : run,
+    )
+    .replace(/(?<![\r\n])(\r?\n)[\r\n]+$/, '$1');
+}
+
 /** Splits a text into rows of cells. Empty rows and table borders are left out. */
 export function splitCells(text: string, separator: Separator): string[][] {
   const rows = separator.length === 1 ? splitCsv(text, separator) : splitAtBlanks(text, separator);

@@ -21,6 +21,7 @@ export function withNormalizedRows(given: Table, vips: readonly StatedVip[] = []
     .filter(([guess, written]) => guess !== written);
   return {
     ...table,
+    writtenRows: [given.heads ?? [], ...given.rows],
     ...(replaced[0] && { writtenRoles: new Map(replaced) }),
     ...withApiVipFirst(withRangesExpanded(withNumberedNames(withVipRows(withRoles, vips)))),
   };

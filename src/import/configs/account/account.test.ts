@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { indexTopology } from '../../../design/graph/topology-index.ts';
 import {
   haproxyFile,
   importFiles,
@@ -7,7 +6,6 @@ import {
   summarizeImport,
 } from '../../../testing/imports/imported.ts';
 import { importClusters } from '../read-configs.ts';
-import { judge } from '../../../verdict/judge/judge.ts';
 
 const mastersInventory = (network = '10.0.0'): string =>
   `[masters]\n${[1, 2, 3].map((n) => `master${n} ansible_host=${network}.1${n}\n`).join('')}`;
@@ -165,11 +163,8 @@ describe('a table', () => {
     ['Standort', 'Frankfurt', 'Frankfurt', 'Munich'],
     ['Status', 'active', 'decommissioned', 'planned'],
   ])('asks about its column %s', async (head, ...cells) => {
-    const { topology, leftOut } = await importFiles(table(head, ...cells));
-    expect(leftOut).toEqual([]);
-    expect(judge(indexTopology(topology)).facts.map(({ fact }) => fact)).toContain(
-      head === 'Status' ? 'in-service' : 'column',
-    );
+    const { leftOut } = await importFiles(table(head, ...cells));
+    expect(leftOut).toContain(head === 'Status' ? 'guessed-state cp-2' : `column ${head}`);
   });
 
   it('is incomplete without a second column of addresses', async () => {
@@ -201,11 +196,11 @@ describe('a table', () => {
     ]);
   });
 
-  it('lists a host whose role is unknown, unless its name gives one', async () => {
+  it('lists a host whose role is unknown, or guessed from its name', async () => {
     const rows = 'name,ip,role\ncp-1,10.0.0.1,master\ncp-2,10.0.0.2,mastr\noak,10.0.0.3,mastr\n';
     const { masters: found, leftOut, notes } = await importFiles({ 'hosts.csv': rows });
     expect(found).toEqual(['cp-1 10.0.0.1', 'cp-2 10.0.0.2']);
-    expect(leftOut).toEqual(['address 10.0.0.3']);
+    expect(leftOut).toEqual(['guessed-role cp-2', 'address 10.0.0.3']);
     expect(notes).not.toContain('skipped');
   });
 });

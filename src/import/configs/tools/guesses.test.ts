@@ -3,6 +3,7 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { designFromPastedHosts, parsePastedTable } from '../../../testing/edits/pasted-rows.ts';
 import { importFiles } from '../../../testing/imports/imported.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
+import { residueOfList } from './list-residue.ts';
 import { parseHostList } from './read-list.ts';
 
 describe('a host of an inventory that is named like a load balancer', () => {
@@ -19,7 +20,7 @@ describe('a host of an inventory that is named like a load balancer', () => {
       balancers: [`${name} 10.3.0.5`],
       leftOut: [`guessed-balancer ${name}`],
     });
-    expect(parseHostList(parsePastedTable(text)).doubts).toEqual([
+    expect(residueOfList(parseHostList(parsePastedTable(text)))).toEqual([
       { kind: 'guessed-balancer', about: name },
     ]);
   });

@@ -52,15 +52,15 @@ it.each([
 
 it.each([
   ['bert,10.0.0.4,', ['empty-role bert']],
-  ['node2,10.0.0.4,', ['empty-role node2']],
-  ['cp-2,10.0.0.4,', ['empty-role cp-2']],
+  ['node2,10.0.0.4,', ['guessed-role node2']],
+  ['cp-2,10.0.0.4,', ['guessed-cluster anna', 'guessed-cluster cp-2', 'guessed-role cp-2']],
   ['bert,10.0.0.4,host', []],
   ['bastion,10.0.0.4,', []],
 ])('names a host with an empty role, and hopes for no more masters: %s', async (row, listed) => {
   const { unknown, leftOut } = await importFiles({
     'hosts.csv': `name,ip,role\nw1,10.0.0.1,worker\nw2,10.0.0.2,worker\nanna,10.0.0.3,master\n${row}`,
   });
-  expect(leftOut).toEqual(listed);
+  expect(leftOut.toSorted()).toEqual(listed);
   expect(unknown).not.toContain('masters');
 });
 

@@ -59,7 +59,7 @@ export const hostsFileReader: ConfigReader = {
     // locations.
     const notes = [...groups].flatMap(([comment, at]) =>
       groups.size > 1 && !locationKindOfLabel(comment) && !hostRoleOfName(comment)
-        ? leftOutNote(at, 'comment', comment)
+        ? leftOutNote(at, 'guessed-line', String(at.line))
         : [],
     );
     const hosts = Array.from(

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { ImportPanel } from '../../features/import/import-panel.tsx';
 import { NotImportedList } from '../../features/problems/not-imported-list.tsx';
-import { OpenQuestions } from '../../features/problems/questions.tsx';
+import { isConfirmation, OpenQuestions } from '../../features/problems/questions.tsx';
 import { chooseFiles } from '../../platform/browser/files.ts';
 import { useSession, useWorkspace } from '../../platform/react/workspace.tsx';
 import { PanelFrame } from '../../ui/panel-frame.tsx';
@@ -20,7 +20,7 @@ export function ImportedPanel(): ReactNode {
     <PanelFrame title={<ImportTitle />}>
       <ImportPanel
         leftOut={<NotImportedList />}
-        questions={unknown.length === 0 ? null : <OpenQuestions facts={unknown} />}
+        questions={unknown.every(isConfirmation) ? null : <OpenQuestions facts={unknown} />}
         onAdd={(files) => void add(files)}
       />
     </PanelFrame>

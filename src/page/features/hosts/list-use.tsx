@@ -1,11 +1,12 @@
 import { useMemo, useState } from 'react';
 import { type ListChoices, rowsWithRole } from '../../../design/commands/table/list-row.ts';
 import { shouldReplaceHosts } from '../../../design/commands/table/replace-hosts.ts';
-import { describeSkippedInput } from '../../../design/model/provenance/left-out.ts';
+import { describeSkippedInput, type LeftOut } from '../../../design/model/provenance/left-out.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { mixedClusters } from '../../../import/configs/tools/list-clusters.ts';
 import { readListTable } from '../../../import/configs/tools/table-of-config.ts';
-import { planListPaste } from '../../../import/open/pasted-list.ts';
+import { withLeftOut } from '../../../import/left-out.ts';
+import { planListPaste, type ListPlan } from '../../../import/open/pasted-list.ts';
 import { parseHostList } from '../../../import/configs/tools/read-list.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { SegmentedControl } from '../../ui/segmented-control.tsx';
@@ -24,6 +25,7 @@ export function usePastedListPlan(
   text: string,
   choices: ListChoices,
   keepsHosts = false,
+  skipped?: readonly LeftOut[],
 ) {
   const t = useTexts(texts);
   const [chosen, setChosen] = useState<'replace' | 'add' | undefined>(
@@ -41,12 +43,12 @@ export function usePastedListPlan(
     const mixed = mixedClusters([read]);
     return {
       list: read,
-      plan: planned,
+      plan: withSkippedParts(planned, skipped ?? [], choices),
       problem: mixed[0] ? describeSkippedInput('clusters', mixed, mixed.length) : planned.problem,
       canReplace: isCluster,
       isReplacing: replaces,
     };
-  }, [topology, text, choices, chosen]);
+  }, [topology, text, choices, chosen, skipped]);
   const removed = plan ? removedNames(topology, plan.after) : [];
   const names = [...removed.slice(0, mostNames), ...(removed.length > mostNames ? ['…'] : [])];
   const choice = canReplace && topology.hosts.length + topology.failureDomains.length > 0 && (
@@ -64,6 +66,16 @@ export function usePastedListPlan(
     </div>
   );
   return { list, plan, problem, isReplacing, choice };
+}
+
+/** Adds the parts of a file that its text lacks, such as hidden rows, to the points to confirm. */
+function withSkippedParts(
+  plan: ListPlan,
+  skipped: readonly LeftOut[],
+  { confirmed }: ListChoices,
+): ListPlan {
+  const after = confirmed ? plan.after : withLeftOut(plan.after, skipped);
+  return { ...plan, after, doubts: [...skipped, ...plan.doubts] };
 }
 
 function removedNames(before: Topology, after: Topology): string[] {

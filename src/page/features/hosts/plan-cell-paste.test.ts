@@ -14,7 +14,7 @@ import { planCellPaste, planNamesPaste } from './plan-cell-paste.ts';
 const template = templateById('stacked-3-zones')!.build();
 
 function paste(design: Topology, text: string, choices: ListChoices = {}) {
-  const list = parseHostList(parsePastedTable(text), { isPreviewed: true, ...choices });
+  const list = parseHostList(parsePastedTable(text), choices);
   const plan = planListPaste(design, [list], true, text);
   return { ...plan.after, after: plan.after, ...openListQuestions(list, plan) };
 }
@@ -48,10 +48,11 @@ it('previews names in the table and on the canvas alike, but no addresses', () =
   expect(planCellPaste(index, { what: 'address', element }, '10.8.0.1\n10.8.0.2').is).toBe('edit');
 });
 
-it('waits for a location or “None” if a column is unused, and then stores no doubt', () => {
+it('waits for a location, “None” or the confirmation if a column is unused', () => {
   const text = `name,role,ip,Salle,Passerelle\n${rows(3, (n) => `,s${n % 2},10.8.0.254`)}`;
   expect(paste(blankTopology(), text).lacksPlaces).toBe(true);
-  const { lacksPlaces, checks } = paste(blankTopology(), text, { hasNoOtherLocation: true });
+  expect(paste(blankTopology(), text, { hasNoOtherLocation: true }).lacksPlaces).toBe(false);
+  const { lacksPlaces, checks } = paste(blankTopology(), text, { confirmed: true });
   expect([lacksPlaces, checks.leftOut]).toEqual([false, undefined]);
   expect(checks.unknown?.map(({ fact }) => fact)).not.toContain('column');
 });
@@ -61,7 +62,7 @@ it('asks whether a column that splits the masters names clusters, also after “
   const open = paste(blankTopology(), text, { hasNoOtherLocation: true });
   expect(open.splitting?.head).toBe('Landscape');
   expect(judge(indexTopology(open.after)).colour).not.toBe('green');
-  expect(open.checks.unknown?.map(({ fact }) => fact)).toContain('column');
+  expect(open.checks.leftOut?.map(({ about }) => about)).toContain('Landscape');
   const words = new Map([['Landscape:Test', 'skip']]);
   const one = paste(blankTopology(), text, { columns: { 3: 'cluster' }, words });
   expect([one.splitting, one.hosts.length]).toEqual([undefined, 3]);

@@ -62,7 +62,7 @@ export function planCellPaste(index: TopologyIndex, at: HostsCell, text: string)
     const changes = new Set(plan.rows.map(({ change }) => change));
     if (!changes.has('change') || changes.has('add') || changes.has('wrong')) return { is: 'list' };
     const { lacksPlaces, splitting } = openListQuestions(list, plan);
-    return lacksPlaces || splitting
+    return lacksPlaces || splitting || plan.doubts[0]
       ? { is: 'list', keepsHosts: true }
       : { is: 'edit', command: listPasteCommand(plan) };
   }

@@ -2,21 +2,21 @@ import { useId, useRef, type ReactNode } from 'react';
 import {
   skippedInputLines,
   incompleteImportHeadline,
-  type LeftOutLine,
 } from '../../../design/model/provenance/left-out.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { useAction } from '../../platform/react/actions.tsx';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useText, useDocument } from '../../platform/react/workspace.tsx';
+import { useText, useDocument, useSession } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import styles from './questions.module.css';
+import { isConfirmation } from './questions.tsx';
 import { texts } from './texts.ts';
 
-const dismissed: Localized = { en: 'Dismiss a part that was not imported' };
+const confirmed: Localized = { en: 'Confirm import' };
 
-/** Lists the parts that the import left out. The user can dismiss each line. */
+/** Lists the parts that the import left out or guessed. One button confirms them all. */
 export function NotImportedList(): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
@@ -26,45 +26,47 @@ export function NotImportedList(): ReactNode {
   const list = useRef<HTMLElement>(null);
   const all = useDocument(({ topology }) => topology.checks.leftOut);
   const readOnly = useDocument((state) => state.readOnly);
+  const waiting = useSession(
+    ({ assessment }) => assessment?.unknown.find(isConfirmation)?.problems,
+  );
   const headline = incompleteImportHeadline(all);
   if (all === undefined || headline === undefined) return null;
-  const dismiss = ({ entries }: LeftOutLine): void => {
-    const left = all.filter((each) => !entries.includes(each));
-    const patch = { leftOut: left.length === 0 ? undefined : left };
-    // Moves the focus away, because the focused button is removed with its line.
-    const next =
-      left.length === 0
-        ? list.current?.parentElement?.closest<HTMLElement>('[tabindex]')
-        : list.current;
-    next?.focus();
+  const confirm = (): void => {
+    // Moves the focus away, because the focused button is removed with the list.
+    list.current?.parentElement?.closest<HTMLElement>('[tabindex]')?.focus();
     edit({
       type: 'batch',
-      label: message(dismissed),
-      commands: [{ type: 'update-settings', part: 'checks', patch }],
+      label: message(confirmed),
+      commands: [{ type: 'update-settings', part: 'checks', patch: { leftOut: undefined } }],
     });
   };
   const lines = skippedInputLines(all);
   const namesScript = lines.some(({ note }) => say(note).includes('collect.sh'));
   return (
-    <section ref={list} className={styles['leftOut']} aria-labelledby={id} tabIndex={-1}>
+    <section ref={list} className={styles['leftOut']} aria-labelledby={id}>
       <p className={styles['headline']}>
         <SeverityIcon severity="warning" size={16} />
         <span id={id}>{say(headline)}</span>
       </p>
+      {!readOnly && (
+        <Button size="s" aria-describedby={id} onClick={confirm}>
+          {t('confirmImport')}
+        </Button>
+      )}
       <ul>
-        {lines.map((line, at) => (
+        {lines.map((line) => (
           <li key={say(line.whole)}>
-            <span id={`${id}-${at}`}>
+            <span>
               {say(line.note)} <span className={styles['place']}>{line.places.join(', ')}</span>
             </span>
-            {!readOnly && (
-              <Button size="s" aria-describedby={`${id}-${at}`} onClick={() => dismiss(line)}>
-                {t('dismiss')}
-              </Button>
-            )}
           </li>
         ))}
       </ul>
+      {waiting?.map((problem) => (
+        <p key={say(problem)} className={styles['problem']}>
+          {say(problem)}
+        </p>
+      ))}
       {namesScript && (
         <Button size="s" onClick={collect.run}>
           {collect.label}

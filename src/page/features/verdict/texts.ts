@@ -8,7 +8,7 @@ export const texts = {
   open: 'Open question:',
   colour: { green: 'Good:', amber: 'Warning:', red: 'Error:' },
   incomplete: {
-    label: 'Incomplete',
+    label: 'Not confirmed',
     text: 'Parts of the imported files were left out or needed a guess.',
   },
   whatIf: 'What if…',

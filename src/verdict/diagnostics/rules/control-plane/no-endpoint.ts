@@ -7,6 +7,7 @@ export const rule = ruleOnDesign({
   id: 'control-plane/no-endpoint',
   severity: 'error',
   gap: ['one', 'several'],
+  reportsMissingPart: true,
   title: 'No API endpoint',
   says: {
     one: 'The API has no name or shared address. Certificates and kubeconfigs then contain the master’s own address, and no other master can join later.',

@@ -6,6 +6,7 @@ export const rule = ruleOnDesign({
   id: 'control-plane/two-masters-stacked',
   severity: 'error',
   since: 'production',
+  reportsMissingPart: true,
   title: 'Two stacked masters',
   says: {
     two: 'Two masters with stacked etcd survive no failure, because two members need a quorum of two.',

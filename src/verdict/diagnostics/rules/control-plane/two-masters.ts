@@ -9,6 +9,7 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 export const rule = ruleOnDesign({
   id: 'control-plane/two-masters',
   severity: 'info',
+  reportsMissingPart: true,
   title: 'Only two masters',
   says: {
     two: 'Two masters tolerate one failure. Until it is repaired, and during upgrades, there is no redundancy.',

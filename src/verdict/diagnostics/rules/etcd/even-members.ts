@@ -10,6 +10,7 @@ const LARGEST_WORTH_GROWING = 6;
 export const rule = ruleOnEtcd({
   id: 'etcd/even-members',
   severity: 'warning',
+  reportsMissingPart: true,
   title: 'Even number of etcd members',
   says: {
     even: 'The {count} voters of “{cluster}” tolerate {tolerance} {tolerance|failure|failures}, the same as {fewer} voters, because the quorum is {quorum}.',

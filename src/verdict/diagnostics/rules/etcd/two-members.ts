@@ -11,6 +11,7 @@ export const rule = ruleOnEtcd({
   id: 'etcd/two-members',
   severity: 'error',
   yieldsTo: ['control-plane/two-masters-stacked'],
+  reportsMissingPart: true,
   title: 'Only two etcd members',
   says: {
     two: 'The etcd cluster “{cluster}” has two voters. Both must be up, so it fails more often than a single member.',

@@ -20,6 +20,7 @@ export const rule = ruleOnDesign({
   id: 'lb/none',
   asksFront: ['none', 'builtIn'],
   severity: 'error',
+  reportsMissingPart: true,
   title: 'No load balancer',
   says: {
     none: 'The {masters} masters have no load balancer, so each client depends on a single one.',

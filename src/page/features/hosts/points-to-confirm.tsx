@@ -1,0 +1,54 @@
+import type { ReactNode } from 'react';
+import { describeSkippedInput, type LeftOut } from '../../../design/model/provenance/left-out.ts';
+import { groupBy } from '../../../design/model/utils/group-by.ts';
+import { useTexts } from '../../platform/react/use-texts.ts';
+import { useText } from '../../platform/react/workspace.tsx';
+import { Checkbox } from '../../ui/checkbox.tsx';
+import styles from './paste.module.css';
+import { texts } from './texts.ts';
+
+const mostQuotedLines = 6;
+
+interface PointsToConfirmProps {
+  readonly points: readonly LeftOut[];
+  /** The pasted text, from which the lines among `points` are quoted. */
+  readonly text: string;
+  readonly isConfirmed: boolean;
+  readonly onConfirm: (isConfirmed: boolean) => void;
+}
+
+/** Names all that Quorate did not use or guessed in a list, with one checkbox to confirm it. */
+export function PointsToConfirm({
+  points,
+  text,
+  isConfirmed,
+  onConfirm,
+}: PointsToConfirmProps): ReactNode {
+  const t = useTexts(texts);
+  const { say } = useText();
+  if (points.length === 0) return null;
+  const lines = text.split(/\r\n?|\n/);
+  return (
+    <fieldset className={styles['points']} data-open={isConfirmed ? undefined : ''}>
+      <legend>{t('paste.toConfirm')}</legend>
+      <ul>
+        {Array.from(
+          groupBy(points, ({ kind }) => kind),
+          ([kind, entries]) => {
+            const names = [...new Set(entries.flatMap(({ about }) => about ?? []))];
+            return (
+              <li key={kind}>
+                {say(describeSkippedInput(kind, names, names.length || entries.length))}
+                {kind === 'guessed-line' &&
+                  names
+                    .slice(0, mostQuotedLines)
+                    .map((number) => <q key={number}>{lines[Number(number) - 1]}</q>)}
+              </li>
+            );
+          },
+        )}
+      </ul>
+      <Checkbox label={t('paste.confirm')} checked={isConfirmed} onChange={onConfirm} />
+    </fieldset>
+  );
+}
