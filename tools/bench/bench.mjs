@@ -6,6 +6,8 @@
  * - `rules`: all rules on designs with 100 and 1,000 hosts
  * - `typing`: a letter, a commit and an undo at 100 hosts, compared with the bare page
  * - `panels`: the first opening of Mermaid and Files, with and without a rest before it, and a later one
+ *
+ * `lists` compares a list of 190 rows with one of 1,900, and also runs after the figures.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -146,6 +148,21 @@ function rules() {
   ]);
 }
 
+/** Needs the built page and command. */
+function printListTimes() {
+  process.stdout.write(runBenchmark('long-list.js', [browserPath()]));
+}
+
+async function lists() {
+  await build({ root: ROOT, logLevel: 'warn' });
+  await build({
+    root: ROOT,
+    configFile: path.join(ROOT, 'tools/build/vite.cli.config.ts'),
+    logLevel: 'warn',
+  });
+  printListTimes();
+}
+
 function browserPath() {
   const browser = findBrowser();
   if ('missing' in browser) throw new Error(browser.missing);
@@ -183,7 +200,7 @@ async function typing() {
 }
 
 const [part] = process.argv.slice(2);
-const details = { analysis, rules, panels, typing };
+const details = { analysis, lists, rules, panels, typing };
 if (part !== undefined && part !== '--update' && !Object.hasOwn(details, part)) {
   console.error(`npm run bench -- [--update | ${Object.keys(details).join(' | ')}]`);
   process.exit(2);
@@ -197,4 +214,5 @@ if (part !== undefined && part !== '--update') {
   await details[/** @type {keyof typeof details} */ (part)]();
 } else {
   await benchSummary(browserPath(), part === '--update');
+  printListTimes();
 }
