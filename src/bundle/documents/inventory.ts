@@ -64,6 +64,8 @@ const hardware: readonly { readonly head: string; readonly of: (host: Host) => s
     head: 'etcd-disk',
     of: ({ disk, etcdDisk }) => [disk, etcdDisk].filter((word) => word !== undefined).join(','),
   },
+  { head: 'disk-gib', of: ({ diskGiB }) => String(diskGiB ?? '') },
+  { head: 'vlan', of: ({ vlan }) => String(vlan ?? '') },
 ];
 
 /**
