@@ -39,6 +39,7 @@ export const dialogs: Readonly<Record<DialogId, () => Promise<ComponentType<Dial
   export: async () => (await import('./export-dialog.tsx')).ExportDialog,
   'copy-by-hand': async () => (await import('../../features/export/copy-by-hand.tsx')).CopyByHand,
   'paste-rows': async () => (await import('../../features/hosts/paste-dialog.tsx')).PasteDialog,
+  replace: async () => (await import('../../features/hosts/replace-dialog.tsx')).ReplaceDialog,
   'fix-all': async () => (await import('../../features/problems/fix-all-dialog.tsx')).FixAllDialog,
   connect: async () => (await loadTargetChooser()).ConnectTo,
   move: async () => (await loadTargetChooser()).MoveTo,

@@ -4,9 +4,9 @@ import { templateById } from '../design/model/templates/registry.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { answerFirstQuestion } from '../testing/verdict/open-verdict.ts';
-import { sharedSubnetNotes } from './shared-subnet-notes.ts';
+import { assumedNetworkNotes } from './host-networks.ts';
 
-const countNotes = (design: Topology): number => sharedSubnetNotes(indexTopology(design)).length;
+const countNotes = (design: Topology): number => assumedNetworkNotes(indexTopology(design)).length;
 
 it('assumes that a VIP can move between zones only until the user answers', () => {
   const open = topology()

@@ -1,0 +1,140 @@
+import { hostsOf } from '../design/graph/domains.ts';
+import { nameOf } from '../design/graph/name-of.ts';
+import { domainOfKind, votersOf, type TopologyIndex } from '../design/graph/topology-index.ts';
+import { vipHostsOf, virtualIps } from '../design/graph/virtual-ips.ts';
+import { localizedTexts, message, type Message } from '../design/model/message.ts';
+import { isCloud } from '../design/model/network/environment.ts';
+import { hasDevices } from '../design/model/schema/endpoint-traits.ts';
+import type { EtcdCluster, FailureDomain } from '../design/model/topology.ts';
+import { joinWithAnd } from '../design/model/wording/join-list.ts';
+import { pictureName } from '../picture/drawn/names.ts';
+import { longestAllowedRoundTrip } from '../verdict/diagnostics/support/etcd-timing.ts';
+import { joinSentences, type Inline } from './blocks/inline.ts';
+import { hostNetworksOf, type HostNetwork } from './host-networks.ts';
+import { nameHosts } from './host-sets.ts';
+import { apiRecordOf, isStatedValue, siteFailoverRequests } from './network-section.ts';
+
+const texts = localizedTexts({
+  network: 'one layer-2 network',
+  withDetails: { en: '{network} ({details})', as: 'requirement' },
+  vlan: 'VLAN\u00A0{id}',
+  stretched: 'Stretch {network} across {sites}, for {hosts}.',
+  local: 'Provide {network} in {sites}, for {hosts}.',
+  unplaced: 'Provide {network} for {hosts}.',
+  moves: 'The API’s address moves between {hosts} by ARP.',
+  unconfirmed: 'Confirm to the architect that this is possible.',
+  separate:
+    'The addresses in {subnets} are used in {sites}, but the design says that these share no layer-2 network. Ask the architect for the subnet of each.',
+  vlans: 'These hosts have different VLAN IDs in the design. Ask the architect which one is right.',
+  provider: 'The provider must let the API’s address move between {hosts} by ARP.',
+  routes: 'Route between these networks.',
+  reserve: 'Reserve {address} for the VIP {name}, and keep it out of DHCP.',
+  reserveAny: 'Reserve an address for the VIP {name} in the subnet of {hosts}, outside DHCP.',
+  record: 'Point the DNS name {name} to {addresses}.',
+  recordAny: 'Point a DNS name for the API to {addresses}.',
+  appliance: 'Set up the load balancer {name} as “Network” describes.',
+  roundTrip: 'Keep the round-trip time between {sites} below {most} ms.',
+  stated: 'The design expects {times}.',
+  time: '{time} ms between {from} and {to}',
+  firewalls: 'Let firewalls pass the traffic that “Connections” lists.',
+});
+
+const siteNames = (sites: readonly FailureDomain[]) => joinWithAnd(sites.map(pictureName));
+
+/** What the network team must ensure, so that the verdict holds. */
+export function networkRequirements(index: TopologyIndex): Inline[] {
+  if (index.controlPlanes.length === 0) return [];
+  const { cluster, endpoints, etcdClusters } = index.topology;
+  const networks = hostNetworksOf(index);
+  const isOnPremises = !isCloud(cluster.environment);
+  return [
+    // The subnets of a cloud are not layer-2 networks, and “Network” lists them.
+    ...networks.flatMap((network) => {
+      if (isOnPremises) return layer2Requirement(index, network);
+      return network.vips.length === 0
+        ? []
+        : message(texts.provider, { hosts: vipHostNames(index, network) });
+    }),
+    ...(isOnPremises && networks.length > 1 ? [texts.routes] : []),
+    ...vipReservations(index),
+    ...endpoints
+      .filter(hasDevices)
+      .map((each) =>
+        joinSentences(
+          message(texts.appliance, { name: pictureName(each) }),
+          each.siteFailover !== undefined &&
+            each.siteFailover !== 'none' &&
+            siteFailoverRequests[each.siteFailover],
+        ),
+      ),
+    ...dnsRecords(index),
+    ...etcdClusters.flatMap((each) => roundTripLimits(index, each)),
+    texts.firewalls,
+  ];
+}
+
+function vipHostNames(index: TopologyIndex, { vips }: Pick<HostNetwork, 'vips'>): Inline {
+  const holders = new Set(vips.flatMap((vip) => vipHostsOf(index, vip)));
+  return joinWithAnd(nameHosts(index, [...holders]));
+}
+
+/** Asks for the network whether or not the user has said that the sites share one. */
+function layer2Requirement(index: TopologyIndex, network: HostNetwork): Message {
+  const { subnets, vlans, sites, vips, isJoined } = network;
+  const cidrs = subnets.map(({ cidr }) => cidr);
+  const details = [...cidrs, ...vlans.map((id) => message(texts.vlan, { id: String(id) }))];
+  const data = {
+    network: details[0]
+      ? message(texts.withDetails, { network: texts.network, details })
+      : texts.network,
+    subnets: joinWithAnd(cidrs),
+    sites: siteNames(sites),
+    hosts: joinWithAnd(nameHosts(index, network.hosts)),
+  };
+  const across = isJoined === false ? texts.separate : texts.stretched;
+  return joinSentences(
+    message([texts.unplaced, texts.local][sites.length] ?? across, data),
+    vips.length > 0 && message(texts.moves, { hosts: vipHostNames(index, network) }),
+    sites.length > 1 && isJoined === undefined && texts.unconfirmed,
+    vlans.length > 1 && isJoined !== false && texts.vlans,
+  );
+}
+
+function vipReservations(index: TopologyIndex): Message[] {
+  return virtualIps(index)
+    .filter((vip) => vipHostsOf(index, vip).length > 0)
+    .map((vip) =>
+      message(isStatedValue(index.topology, vip.address) ? texts.reserve : texts.reserveAny, {
+        address: vip.address,
+        name: pictureName(vip),
+        hosts: vipHostNames(index, { vips: [vip] }),
+      }),
+    );
+}
+
+function dnsRecords(index: TopologyIndex): Message[] {
+  const { name, addresses, healthChecks } = apiRecordOf(index);
+  if (addresses === undefined) return [];
+  const text = name === undefined ? texts.recordAny : texts.record;
+  return [joinSentences(message(text, { name: name ?? '', addresses }), healthChecks)];
+}
+
+function roundTripLimits(index: TopologyIndex, cluster: EtcdCluster): Message[] {
+  const voters = hostsOf(index, votersOf(index, cluster));
+  const sites = new Set(
+    voters.flatMap(
+      (host) => domainOfKind(index, host, 'zone') ?? domainOfKind(index, host, 'region') ?? [],
+    ),
+  );
+  if (sites.size < 2) return [];
+  const times = index.topology.network.roundTripTimes.map(({ from, to, milliseconds: time }) =>
+    message(texts.time, { time, from: nameOf(index, from), to: nameOf(index, to) }),
+  );
+  const most = longestAllowedRoundTrip(index, cluster);
+  return [
+    joinSentences(
+      message(texts.roundTrip, { sites: siteNames([...sites]), most }),
+      times.length > 0 && message(texts.stated, { times: joinWithAnd(times) }),
+    ),
+  ];
+}

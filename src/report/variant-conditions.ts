@@ -1,0 +1,100 @@
+/** The stars of one design's column, and the sentences that explain them. */
+import type { TopologyIndex } from '../design/graph/topology-index.ts';
+import { localizedTexts, message, type Message } from '../design/model/message.ts';
+import { factKey, type UnknownFact } from '../design/model/provenance/unknown-facts.ts';
+import { goalMissedRule } from '../design/model/requirements/waivers.ts';
+import { joinWithAnd } from '../design/model/wording/join-list.ts';
+import { pictureName } from '../picture/drawn/names.ts';
+import { judge } from '../verdict/judge/judge.ts';
+import { conditionClausesOf, joinConditionClauses } from '../verdict/statement/dependence.ts';
+import { allGuessedFacts } from '../verdict/statement/place-facts.ts';
+import type { Outcome } from './event-outcome.ts';
+import { hasEventOutcomes } from './events.ts';
+import { hostNetworksOf, type HostNetwork } from './host-networks.ts';
+
+const texts = localizedTexts({
+  network: 'One network across {sites}',
+  unconfirmed: 'One network across {sites}, which nobody has confirmed',
+  open: 'Only if {clause}',
+  doubt: 'Only {clause}',
+  unless: 'Unless {clause}',
+  note: '* {note}',
+});
+
+export interface ColumnConditions {
+  readonly isStarred: (outcome: Outcome) => boolean;
+  /** What the outcomes rely on. The sentences that explain a star begin with one. */
+  readonly reliesOn: readonly Message[];
+  /** The verdict, if it names a problem that no event shows. */
+  readonly problem: Message | undefined;
+}
+
+const starredNote = (note: Message): Message => message(texts.note, { note });
+
+/**
+ * A star marks the outcomes that an open question decides. A doubt of the verdict that no event can
+ * simulate, such as an incomplete import or an error, marks every outcome in which the API works.
+ */
+export function conditionsOfColumn(
+  index: TopologyIndex,
+  outcomes: readonly Outcome[],
+): ColumnConditions {
+  const said = judge(index);
+  if (!hasEventOutcomes(index))
+    return { isStarred: () => false, reliesOn: [], problem: said.sentence };
+  const onlyIf = outcomes.flatMap((each) => each.onlyIf ?? []);
+  const unless = outcomes.flatMap((each) => each.unless ?? []);
+  const simulated = new Set([...onlyIf, ...unless].map(factKey));
+  const others = [
+    ...said.facts,
+    ...(said.incomplete ? [{ fact: 'left-out' } as const] : []),
+  ].filter((fact) => !simulated.has(factKey(fact)));
+  // Otherwise the cause is that of a loss, which has its row.
+  const isCauseHidden = said.cause !== undefined && said.colour === 'amber' && !said.losesRequests;
+  const doubt = isCauseHidden ? said.condition : undefined;
+  const error = said.caveat ?? (isCauseHidden && !doubt ? said.sentence : undefined);
+  // A missed goal changes no outcome.
+  const isInError = error !== undefined && said.cause?.rule !== goalMissedRule;
+  const isAllInDoubt = others.length > 0 || doubt !== undefined || isInError;
+  return {
+    isStarred: (outcome) =>
+      Boolean(outcome.onlyIf?.[0] ?? outcome.unless?.[0] ?? (isAllInDoubt && outcome.canWork)),
+    reliesOn: [
+      ...describeAssumptions(index, [...onlyIf, ...others]),
+      ...(doubt ? [starredNote(message(texts.doubt, { clause: doubt }))] : []),
+      ...(unless.length > 0 ? [starredNote(describeUnless(index, unless))] : []),
+    ],
+    problem: error && (isInError ? starredNote(error) : error),
+  };
+}
+
+const describeUnless = (index: TopologyIndex, facts: readonly UnknownFact[]): Message =>
+  message(texts.unless, { clause: joinConditionClauses(conditionClausesOf(index, facts)) });
+
+/** The networks over which a VIP moves between sites, and then the other open `facts`. */
+function describeAssumptions(index: TopologyIndex, facts: readonly UnknownFact[]): Message[] {
+  const networks = hostNetworksOf(index).filter(({ vipSites }) => vipSites.length > 1);
+  const isAbout = ({ vips }: HostNetwork, { fact, element }: UnknownFact): boolean =>
+    fact === 'subnet' && vips.some(({ id }) => id === element);
+  const rest = facts.filter((fact) => !networks.some((network) => isAbout(network, fact)));
+  const guesses = new Set(allGuessedFacts(index).map(factKey));
+  const clauses = conditionClausesOf(
+    index,
+    rest.filter((fact) => !guesses.has(factKey(fact))),
+    rest.filter((fact) => guesses.has(factKey(fact))),
+  );
+  const { condition } = judge(index);
+  return [
+    ...networks.map((network) => {
+      const sites = joinWithAnd(network.vipSites.map(pictureName));
+      return facts.some((fact) => isAbout(network, fact))
+        ? starredNote(message(texts.unconfirmed, { sites }))
+        : message(texts.network, { sites });
+    }),
+    ...clauses.map((clause) => starredNote(message(texts.open, { clause }))),
+    // A fact that the user must type has no clause, but the verdict words it.
+    ...(rest.length > 0 && clauses.length === 0 && condition
+      ? [starredNote(message(texts.doubt, { clause: condition }))]
+      : []),
+  ];
+}
