@@ -77,6 +77,9 @@ describe('quorate check --base', () => {
     });
     write(prod, 'prod');
     expect(await states('origin')).toEqual({ prod: 'changed', lab: 'unchanged' });
+    expect((await check(prod, '--format', 'markdown')).out).toMatch(
+      /\| Better \|[^]*## What is better\n[^]*- zone-a is lost: Stops → Keeps working/,
+    );
   });
 
   it('tells added and deleted designs, also if nothing is left', async () => {

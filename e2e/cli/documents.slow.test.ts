@@ -245,7 +245,9 @@ it('has shapes in a draw.io file that are read as its hosts, without the legend'
 
 it('writes the connections as CSV, and keeps them up to date in a page', async () => {
   await render('-o', 'ports.csv');
-  expect(read('ports.csv')).toContain('lb-1,10.0.0.11,master-3,10.0.0.23,6443,TCP,');
+  expect(read('ports.csv')).toContain(
+    'all load balancers,10.0.0.11 10.0.0.12,all masters,10.0.0.21 10.0.0.22 10.0.0.23,6443,TCP,',
+  );
   write('ports.md', `<!-- quorate: ${design} view=connections -->\n<!-- /quorate -->\n`);
   expect((await quorate(['render', '--update', 'ports.md'])).status).toBe(0);
   expect(read('ports.md')).toContain('| 2380 | TCP |');

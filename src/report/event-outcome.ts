@@ -24,7 +24,8 @@ const texts = localizedTexts({
   amber: 'Works in part',
   red: { en: 'Stops', as: 'outcome' },
   named: '{outcome} if it is {names}',
-  some: '{outcome} in some cases',
+  someRed: 'Stops in some cases',
+  someAmber: 'Sometimes works only in part',
   nodes: 'Keeps working, but only for the nodes',
 });
 
@@ -35,7 +36,7 @@ export interface Outcome {
   readonly text: Message;
   /** That of the worst case. Undefined if the event does not apply to the design. */
   readonly colour?: VerdictColour;
-  /** Whether the API still answers in at least one case. */
+  /** Whether `text` says of any case that the API still answers. */
   readonly canWork?: boolean;
   /** The open facts whose other answer makes a case worse. */
   readonly onlyIf?: readonly UnknownFact[];
@@ -65,12 +66,15 @@ export function outcomeOfLosses(index: TopologyIndex, losses: readonly Loss[]): 
   const likely = withLikelyAnswers(index);
   const colours = losses.map((loss) => colourAfter(likely, loss));
   const colour = (['red', 'amber'] as const).find((each) => colours.includes(each)) ?? 'green';
-  const working = losses.filter((_, at) => colours[at] !== 'red');
+  const text =
+    colour === 'green'
+      ? describeSurvival(likely, losses)
+      : describeFailure(index, losses, colours, colour);
+  // “Stops in some cases” stays true if more cases stop.
+  const promises = colour !== 'red' || text.text === texts.named;
+  const working = promises ? losses.filter((_, at) => colours[at] !== 'red') : [];
   return {
-    text:
-      colour === 'green'
-        ? describeSurvival(likely, losses)
-        : describeFailure(index, losses, colours, colour),
+    text,
     colour,
     canWork: working.length > 0,
     onlyIf: factsThatCanWorsen(index, working),
@@ -103,9 +107,11 @@ function describeFailure(
   );
   const isExact =
     names.length === bad.length && colours.every((each) => each === worst || each === 'green');
-  return isExact && names.length <= mostNamed
-    ? message(texts.named, { outcome, names: joinWithOr(names) })
-    : message(texts.some, { outcome });
+  // Two programs on one host have its name.
+  const distinct = [...new Set(names)];
+  return isExact && distinct.length <= mostNamed
+    ? message(texts.named, { outcome, names: joinWithOr(distinct) })
+    : message(worst === 'red' ? texts.someRed : texts.someAmber);
 }
 
 function factsThatCanWorsen(index: TopologyIndex, losses: readonly Loss[]): UnknownFact[] {

@@ -56,15 +56,17 @@ export const hostNetworksOf = memoizeWeak((design: TopologyIndex): readonly Host
       ...hosts.flatMap(subnetsOf),
       ...own.flatMap(({ address }) => subnetOf(index, address) ?? []),
     ];
+    const drawn = hosts.flatMap(({ id }) => design.hosts.get(id) ?? []);
     const sites = unique(hosts.flatMap((host) => networkSiteOf(index, host) ?? []));
     return {
-      hosts: hosts.flatMap(({ id }) => design.hosts.get(id) ?? []),
+      hosts: drawn,
       subnets: Array.from(groupBy(subnets, ({ cidr }) => cidr).values(), ([first]) => first),
       vlans: unique(hosts.flatMap(({ vlan }) => vlan ?? [])),
       sites,
-      vips: own,
+      vips: virtualIps(design).filter(({ id }) => own.some((vip) => vip.id === id)),
       vipSites: unique(own.flatMap((vip) => sitesOfVip(index, vip))),
-      isJoined: shareLayer2(index, sites, hosts[0]?.addresses[0]),
+      // With an example address, the stretched subnet of a template does not pass for an answer.
+      isJoined: shareLayer2(index, sites, drawn[0]?.addresses[0]),
     };
   });
 });

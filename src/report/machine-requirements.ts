@@ -1,9 +1,17 @@
-import { hostsOf } from '../design/graph/domains.ts';
+import { apiComponents, domainsOfKind, hostsOf } from '../design/graph/domains.ts';
 import { domainChain, domainOfKind, type TopologyIndex } from '../design/graph/topology-index.ts';
-import { localizedTexts, message, type Localized, type Message } from '../design/model/message.ts';
-import { isCloud } from '../design/model/network/environment.ts';
+import {
+  localizedTexts,
+  message,
+  type Localized,
+  type Message,
+  type MessageData,
+} from '../design/model/message.ts';
+import { isLikelyInCloud } from '../design/model/network/environment.ts';
 import type { FailureDomain, Host } from '../design/model/topology.ts';
-import { joinWithAnd } from '../design/model/wording/join-list.ts';
+import { joinWithAnd, joinWithOr } from '../design/model/wording/join-list.ts';
+import { pictureName } from '../picture/drawn/names.ts';
+import { allGuessedFacts } from '../verdict/statement/place-facts.ts';
 import { joinSentences, type Inline } from './blocks/inline.ts';
 import { exportedHostName, namesAsRanges } from './host-sets.ts';
 
@@ -19,7 +27,13 @@ const texts = localizedTexts({
   spread: 'Have the provider keep {hosts} on different hardware (anti-affinity rule).',
   ssd: 'Give {hosts} an SSD for etcd.',
   dedicated: 'Give {hosts} a separate disk for etcd.',
-  ownStorage: 'Do not put the disks of two of {hosts} on the same datastore or storage array.',
+  storage: 'Keep the disks of every host on the storage that “Machines” names for it.',
+  offStorage: 'Do not put the disks of {hosts} on {names}.',
+  separate: '{names} must be separate storage arrays, which do not fail together.',
+  located: 'The storage {name} must be in {location}, and work without any other location.',
+  redundant: 'The storage {name} must survive the loss of any one device.',
+  stretched: 'The storage {name} must survive the loss of any one device or location.',
+  ownStorage: 'Keep the disks of {hosts} on different datastores, which share no storage array.',
 });
 
 export const sharesNoHypervisor = (index: TopologyIndex, host: Host): boolean =>
@@ -31,7 +45,7 @@ export const roomOfHost = (index: TopologyIndex, host: Host): FailureDomain | un
 
 /** What the team that provides the hosts must ensure, so that the verdict holds. */
 export function machineRequirements(index: TopologyIndex): Inline[] {
-  const inCloud = isCloud(index.topology.cluster.environment);
+  const inCloud = isLikelyInCloud(index.topology);
   const members = hostsOf(index, index.etcdMembers);
   const apartText = (hosts: readonly Host[]): Localized => {
     if (hosts.some((host) => domainOfKind(index, host, 'hypervisor'))) return texts.apart;
@@ -48,14 +62,19 @@ export function machineRequirements(index: TopologyIndex): Inline[] {
       texts.dedicated,
       members.filter(({ etcdDisk }) => etcdDisk === 'dedicated'),
     ),
-    ...(inCloud ? [] : storageRequirements(index)),
+    ...storageRequirements(index, inCloud),
   ];
 }
 
 /** `text` with the names of `hosts`, or nothing if there are none. */
-function aboutHosts(index: TopologyIndex, text: Localized, hosts: readonly Host[]): Message[] {
+function aboutHosts(
+  index: TopologyIndex,
+  text: Localized,
+  hosts: readonly Host[],
+  more: MessageData = {},
+): Message[] {
   const names = namesAsRanges(hosts.map((host) => exportedHostName(index, host)));
-  return hosts.length > 0 ? [message(text, { hosts: joinWithAnd(names) })] : [];
+  return hosts.length > 0 ? [message(text, { ...more, hosts: joinWithAnd(names) })] : [];
 }
 
 function locationRequirements(index: TopologyIndex, inCloud: boolean): Message[] {
@@ -97,7 +116,36 @@ export function placementGroups(index: TopologyIndex) {
     });
 }
 
-function storageRequirements(index: TopologyIndex): Message[] {
-  const local = hostsOf(index, index.etcdMembers).filter(({ storage }) => !storage);
-  return local.length > 1 ? aboutHosts(index, texts.ownStorage, local) : [];
+function storageRequirements(index: TopologyIndex, inCloud: boolean): Message[] {
+  const arrays = domainsOfKind(index, 'storage').filter(({ id }) => index.hostsOn.has(id));
+  const names = arrays.map(pictureName);
+  const isLocal = ({ storage }: Host): boolean => storage === undefined;
+  const localMembers = hostsOf(index, index.etcdMembers).filter(isLocal);
+  // The user of a cloud does not choose the datastore of a disk.
+  const apart =
+    localMembers.length > 1 && !inCloud ? aboutHosts(index, texts.ownStorage, localMembers) : [];
+  if (arrays.length === 0) return apart;
+  const local = hostsOf(index, apiComponents(index)).filter(isLocal);
+  return [
+    joinSentences(
+      texts.storage,
+      ...aboutHosts(index, texts.offStorage, local, { names: joinWithOr(names) }),
+    ),
+    ...apart,
+    ...(arrays.length > 1 ? [message(texts.separate, { names: joinWithAnd(names) })] : []),
+    ...arrays.flatMap((array) => arrayRequirements(index, array)),
+  ];
+}
+
+/** Asks for redundancy if the user has stated it, or the verdict assumes it. */
+function arrayRequirements(index: TopologyIndex, array: FailureDomain): Message[] {
+  const name = pictureName(array);
+  const place = index.domains.get(array.parent ?? '');
+  const isRedundant =
+    array.redundant ??
+    allGuessedFacts(index).some(({ fact, element }) => fact === 'storage' && element === array.id);
+  return [
+    ...(place ? [message(texts.located, { name, location: pictureName(place) })] : []),
+    ...(isRedundant ? [message(place ? texts.redundant : texts.stretched, { name })] : []),
+  ];
 }

@@ -3,21 +3,29 @@ import { nameOf } from '../design/graph/name-of.ts';
 import { domainOfKind, votersOf, type TopologyIndex } from '../design/graph/topology-index.ts';
 import { vipHostsOf, virtualIps } from '../design/graph/virtual-ips.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
-import { isCloud } from '../design/model/network/environment.ts';
+import { isLikelyInCloud } from '../design/model/network/environment.ts';
 import { hasDevices } from '../design/model/schema/endpoint-traits.ts';
-import type { EtcdCluster, FailureDomain } from '../design/model/topology.ts';
+import type { EtcdCluster, ExternalLoadBalancer, FailureDomain } from '../design/model/topology.ts';
 import { joinWithAnd } from '../design/model/wording/join-list.ts';
 import { pictureName } from '../picture/drawn/names.ts';
 import { longestAllowedRoundTrip } from '../verdict/diagnostics/support/etcd-timing.ts';
 import { joinSentences, type Inline } from './blocks/inline.ts';
 import { hostNetworksOf, type HostNetwork } from './host-networks.ts';
-import { nameHosts } from './host-sets.ts';
-import { apiRecordOf, isStatedValue, siteFailoverRequests } from './network-section.ts';
+import { exportedHostName, nameHosts, namesAsRanges } from './host-sets.ts';
+import {
+  apiRecordOf,
+  isSiteFailoverOpen,
+  isStatedValue,
+  linesBetweenZones,
+  siteFailoverRequests,
+} from './network-section.ts';
 
 const texts = localizedTexts({
   network: 'one layer-2 network',
   withDetails: { en: '{network} ({details})', as: 'requirement' },
   vlan: 'VLAN\u00A0{id}',
+  size: 'size not confirmed',
+  many: 'the {count} hosts that “Machines” lists with these addresses',
   stretched: 'Stretch {network} across {sites}, for {hosts}.',
   local: 'Provide {network} in {sites}, for {hosts}.',
   unplaced: 'Provide {network} for {hosts}.',
@@ -33,20 +41,26 @@ const texts = localizedTexts({
   record: 'Point the DNS name {name} to {addresses}.',
   recordAny: 'Point a DNS name for the API to {addresses}.',
   appliance: 'Set up the load balancer {name} as “Network” describes.',
+  failover:
+    'Its address must move to another site if one is lost. Tell the architect how it moves.',
+  lines:
+    'Connect {sites} so that any two of them reach each other while another is down. None of them may depend on a single line to one of the others.',
   roundTrip: 'Keep the round-trip time between {sites} below {most} ms.',
   stated: 'The design expects {times}.',
   time: '{time} ms between {from} and {to}',
   firewalls: 'Let firewalls pass the traffic that “Connections” lists.',
 });
 
+const mostNames = 8;
+
 const siteNames = (sites: readonly FailureDomain[]) => joinWithAnd(sites.map(pictureName));
 
 /** What the network team must ensure, so that the verdict holds. */
 export function networkRequirements(index: TopologyIndex): Inline[] {
   if (index.controlPlanes.length === 0) return [];
-  const { cluster, endpoints, etcdClusters } = index.topology;
+  const { endpoints, etcdClusters } = index.topology;
   const networks = hostNetworksOf(index);
-  const isOnPremises = !isCloud(cluster.environment);
+  const isOnPremises = !isLikelyInCloud(index.topology);
   return [
     // The subnets of a cloud are not layer-2 networks, and “Network” lists them.
     ...networks.flatMap((network) => {
@@ -57,17 +71,9 @@ export function networkRequirements(index: TopologyIndex): Inline[] {
     }),
     ...(isOnPremises && networks.length > 1 ? [texts.routes] : []),
     ...vipReservations(index),
-    ...endpoints
-      .filter(hasDevices)
-      .map((each) =>
-        joinSentences(
-          message(texts.appliance, { name: pictureName(each) }),
-          each.siteFailover !== undefined &&
-            each.siteFailover !== 'none' &&
-            siteFailoverRequests[each.siteFailover],
-        ),
-      ),
+    ...endpoints.filter(hasDevices).map((each) => applianceRequirement(index, each)),
     ...dnsRecords(index),
+    ...lineRequirements(index),
     ...etcdClusters.flatMap((each) => roundTripLimits(index, each)),
     texts.firewalls,
   ];
@@ -75,21 +81,29 @@ export function networkRequirements(index: TopologyIndex): Inline[] {
 
 function vipHostNames(index: TopologyIndex, { vips }: Pick<HostNetwork, 'vips'>): Inline {
   const holders = new Set(vips.flatMap((vip) => vipHostsOf(index, vip)));
-  return joinWithAnd(nameHosts(index, [...holders]));
+  return joinWithAnd(namesAsRanges(Array.from(holders, (host) => exportedHostName(index, host))));
 }
 
 /** Asks for the network whether or not the user has said that the sites share one. */
 function layer2Requirement(index: TopologyIndex, network: HostNetwork): Message {
   const { subnets, vlans, sites, vips, isJoined } = network;
   const cidrs = subnets.map(({ cidr }) => cidr);
-  const details = [...cidrs, ...vlans.map((id) => message(texts.vlan, { id: String(id) }))];
+  const hosts = nameHosts(index, network.hosts);
+  const details = [
+    ...cidrs,
+    ...(subnets.every(({ declared }) => declared) ? [] : [texts.size]),
+    ...vlans.map((id) => message(texts.vlan, { id: String(id) })),
+  ];
   const data = {
     network: details[0]
       ? message(texts.withDetails, { network: texts.network, details })
       : texts.network,
     subnets: joinWithAnd(cidrs),
     sites: siteNames(sites),
-    hosts: joinWithAnd(nameHosts(index, network.hosts)),
+    hosts:
+      hosts.length > mostNames && subnets.length > 0
+        ? message(texts.many, { count: network.hosts.length })
+        : joinWithAnd(hosts),
   };
   const across = isJoined === false ? texts.separate : texts.stretched;
   return joinSentences(
@@ -112,11 +126,29 @@ function vipReservations(index: TopologyIndex): Message[] {
     );
 }
 
+function applianceRequirement(index: TopologyIndex, balancer: ExternalLoadBalancer): Message {
+  const { siteFailover = 'none' } = balancer;
+  return joinSentences(
+    message(texts.appliance, { name: pictureName(balancer) }),
+    siteFailover !== 'none' && siteFailoverRequests[siteFailover],
+    isSiteFailoverOpen(index, balancer) && texts.failover,
+  );
+}
+
 function dnsRecords(index: TopologyIndex): Message[] {
   const { name, addresses, healthChecks } = apiRecordOf(index);
   if (addresses === undefined) return [];
   const text = name === undefined ? texts.recordAny : texts.record;
   return [joinSentences(message(text, { name: name ?? '', addresses }), healthChecks)];
+}
+
+function lineRequirements(index: TopologyIndex): Message[] {
+  const { zones = [], behind = [] } = linesBetweenZones(index) ?? {};
+  const meshed = zones.filter(({ through }) => through === undefined);
+  return [
+    ...(meshed.length > 2 ? [message(texts.lines, { sites: siteNames(meshed) })] : []),
+    ...behind,
+  ];
 }
 
 function roundTripLimits(index: TopologyIndex, cluster: EtcdCluster): Message[] {

@@ -37,6 +37,7 @@ describe('designReviewMarkdown', () => {
     expect(headingsIn(text, 1)).toEqual(['Design review: Three masters in two zones']);
     expect(headingsIn(text, 2)).toEqual([
       'What if',
+      'Requirements',
       'Machines',
       'Network',
       'Connections',
@@ -57,7 +58,10 @@ describe('designReviewMarkdown', () => {
 
   it('lists each problem with location, reason and remedy, worst first', () => {
     const text = reviewOf(buildTemplate('bad-two-zones-2-1'));
-    expect(headingsIn(text, 3).slice(0, 2)).toEqual(['Cause of the red verdict', 'Notes (3)']);
+    expect(headingsIn(text.split('## Problems')[1]!, 3).slice(0, 2)).toEqual([
+      'Cause of the red verdict',
+      'Notes (3)',
+    ]);
     expect(text).toMatch(
       /#### If “zone-a” is lost, the API stops, .*\n\n- Where: zone-a\n- Why: \S.*\n- What to do: \S.*\n- Rule: `failure-domain\/zone-not-survived`\n/,
     );
@@ -131,7 +135,7 @@ describe('designReviewMarkdown', () => {
 
   it('can be written in Chinese', () => {
     const text = reviewOf(buildTemplate('bad-two-zones-2-1'), 'zh');
-    expect(headingsIn(text, 2).slice(0, 4)).toEqual(['故障影响', '机器清单', '网络', '网络连接']);
+    expect(headingsIn(text, 2).slice(0, 4)).toEqual(['故障影响', '要求', '机器清单', '网络']);
     expect(text).toContain('- 处理办法：');
   });
 

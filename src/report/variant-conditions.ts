@@ -1,6 +1,7 @@
 /** The stars of one design's column, and the sentences that explain them. */
+import { nameInText } from '../design/graph/name-of.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
-import { localizedTexts, message, type Message } from '../design/model/message.ts';
+import { localizedTexts, message, renderMessage, type Message } from '../design/model/message.ts';
 import { factKey, type UnknownFact } from '../design/model/provenance/unknown-facts.ts';
 import { goalMissedRule } from '../design/model/requirements/waivers.ts';
 import { joinWithAnd } from '../design/model/wording/join-list.ts';
@@ -9,15 +10,16 @@ import { judge } from '../verdict/judge/judge.ts';
 import { conditionClausesOf, joinConditionClauses } from '../verdict/statement/dependence.ts';
 import { allGuessedFacts } from '../verdict/statement/place-facts.ts';
 import type { Outcome } from './event-outcome.ts';
-import { hasEventOutcomes } from './events.ts';
+import { hasEventOutcomes, type EventRow } from './events.ts';
 import { hostNetworksOf, type HostNetwork } from './host-networks.ts';
 
 const texts = localizedTexts({
   network: 'One network across {sites}',
-  unconfirmed: 'One network across {sites}, which nobody has confirmed',
+  unconfirmed: 'Not confirmed: one network across {sites}',
   open: 'Only if {clause}',
   doubt: 'Only {clause}',
   unless: 'Unless {clause}',
+  redundant: 'the storage “{name}” is redundant',
   note: '* {note}',
 });
 
@@ -37,14 +39,21 @@ const starredNote = (note: Message): Message => message(texts.note, { note });
  */
 export function conditionsOfColumn(
   index: TopologyIndex,
-  outcomes: readonly Outcome[],
+  rows: readonly EventRow[],
+  column: number,
 ): ColumnConditions {
   const said = judge(index);
   if (!hasEventOutcomes(index))
     return { isStarred: () => false, reliesOn: [], problem: said.sentence };
+  const outcomes = rows.map(({ cells }) => cells[column]!);
   const onlyIf = outcomes.flatMap((each) => each.onlyIf ?? []);
   const unless = outcomes.flatMap((each) => each.unless ?? []);
-  const simulated = new Set([...onlyIf, ...unless].map(factKey));
+  const simulated = new Set(
+    outcomes
+      .filter((_, at) => !rows[at]?.isDouble)
+      .flatMap((each) => [...(each.onlyIf ?? []), ...(each.unless ?? [])])
+      .map(factKey),
+  );
   const others = [
     ...said.facts,
     ...(said.incomplete ? [{ fact: 'left-out' } as const] : []),
@@ -68,8 +77,15 @@ export function conditionsOfColumn(
   };
 }
 
-const describeUnless = (index: TopologyIndex, facts: readonly UnknownFact[]): Message =>
-  message(texts.unless, { clause: joinConditionClauses(conditionClausesOf(index, facts)) });
+function describeUnless(index: TopologyIndex, facts: readonly UnknownFact[]): Message {
+  // The verdict's clause says that the storage does not fail, which the event contradicts.
+  const arrays = facts.flatMap(({ fact, element = '' }) =>
+    fact === 'storage' ? message(texts.redundant, { name: nameInText(index, element) }) : [],
+  );
+  const others = facts.filter(({ fact }) => fact !== 'storage');
+  const clause = joinConditionClauses([...conditionClausesOf(index, others), ...arrays]);
+  return message(texts.unless, { clause });
+}
 
 /** The networks over which a VIP moves between sites, and then the other open `facts`. */
 function describeAssumptions(index: TopologyIndex, facts: readonly UnknownFact[]): Message[] {
@@ -91,7 +107,10 @@ function describeAssumptions(index: TopologyIndex, facts: readonly UnknownFact[]
         ? starredNote(message(texts.unconfirmed, { sites }))
         : message(texts.network, { sites });
     }),
-    ...clauses.map((clause) => starredNote(message(texts.open, { clause }))),
+    // Two facts can have the same words.
+    ...[...new Map(clauses.map((each) => [renderMessage(each, 'en'), each])).values()].map(
+      (clause) => starredNote(message(texts.open, { clause })),
+    ),
     // A fact that the user must type has no clause, but the verdict words it.
     ...(rest.length > 0 && clauses.length === 0 && condition
       ? [starredNote(message(texts.doubt, { clause: condition }))]

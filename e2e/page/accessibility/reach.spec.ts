@@ -1,4 +1,6 @@
 import { writeDocument } from '../../../src/design/persistence/write-document.ts';
+import { testIds } from '../../../src/page/ui/test-ids.ts';
+import { productionDesign } from '../../../src/testing/designs/production-design.ts';
 import { dialogIds, type DialogId } from '../../../src/page/store/open-dialog.ts';
 import { topology } from '../../../src/testing/topology-builder.ts';
 import { expect, test } from '../../support/fixtures.ts';
@@ -105,6 +107,19 @@ const dialogs: Readonly<Record<DialogId, Way>> = {
     await designer.runCommand('copy-share-link');
   },
   'paste-rows': (designer) => designer.dropFiles({ name: 'hosts.tsv', content: rows }),
+  replace: async (designer) => {
+    const { page } = designer;
+    await designer.dropFiles({
+      name: 'prd.topology.json',
+      content: writeDocument(productionDesign()),
+    });
+    await designer.canvas.shape('host', 'prd-master-1').waitFor();
+    await onHost('rename-selection')(designer);
+    const field = page.getByTestId(testIds.renameField);
+    await field.fill((await field.inputValue()).replace('prd', 'stg'));
+    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'Replace everywhere' }).click();
+  },
   commands: ({ page }) => page.keyboard.press('Control+k'),
   find: command('find-element'),
   connect: onHost('connect-to'),

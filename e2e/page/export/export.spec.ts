@@ -176,7 +176,9 @@ test('a document is the page with its picture, and the firewall table is CSV', a
   expect(text).not.toContain('http://');
   const table = await dialog.download('firewall');
   expect(table.suggestedFilename()).toBe('Three-masters-in-three-zones-connections.csv');
-  expect((await bytesOf(table)).toString()).toContain('lb-2,10.0.0.12,master-2,10.0.0.29,6443,TCP');
+  expect((await bytesOf(table)).toString()).toContain(
+    '10.0.0.11 10.0.0.12,all masters,10.0.0.21 10.0.0.29 10.0.0.23,6443,TCP',
+  );
 });
 
 /** The formatted text on the clipboard. */

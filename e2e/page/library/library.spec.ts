@@ -210,9 +210,9 @@ test('an unnamed variant gets a title, is compared, and is found on the start pa
 
   await library.open();
   await library.button('compareNamed', { name }).click();
-  await expect(page.getByRole('row', { name: /^Verdict/ }).getByRole('cell')).toHaveText([
-    /^Fails if zone-b/,
-    /^Survives any one host or zone/,
+  await expect(page.getByRole('row', { name: /^zone-b is lost/ }).getByRole('cell')).toHaveText([
+    'Keeps working',
+    'Stops',
   ]);
   await expect(page.getByRole('dialog').locator('img')).toHaveCount(2);
   await expectAccessible(designer, 'variants', '[role=dialog]');

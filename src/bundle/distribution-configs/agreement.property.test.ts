@@ -28,8 +28,10 @@ it('asks for the ports of k0s at the endpoint only if its nodes get no proxy', (
       expect(file('network-team.md').includes('tcp/8132')).toBe(
         !hasProxy && shape.front === 'outside',
       );
-      const targets = new Set(file('firewall.csv').match(/(?<=,)[\w-]+(?=,[^,]*,9443,)/g));
-      expect(targets.size === shape.masters).toBe(hasProxy);
+      const lists = file('firewall.csv').match(/(?<=,)[^,]*(?=,9443,)/g) ?? [];
+      const targets = new Set(lists.flatMap((list) => list.split(' ')));
+      const addressesPerHost = design.hosts[0]!.addresses.length;
+      expect(targets.size === shape.masters * addressesPerHost).toBe(hasProxy);
     }),
     { numRuns: 40 },
   );

@@ -99,9 +99,9 @@ it('has the connections of each installer in the firewall table', () => {
   expect(k0s).not.toContain(',2379,');
   const talos = bundleOf({ installer: 'talos', front: 'pair' })('firewall.csv');
   expect(talos).toMatch(/^Clients outside.*10\.0\.0\.14,50000,/m);
-  expect(talos).toMatch(/10\.0\.0\.14,[^,]+,10\.0\.0\.11,6443,/);
+  expect(talos).toMatch(/10\.0\.0\.14[\d. ]*,all masters,10\.0\.0\.11[\d. ]*,6443,/);
   const k3s = bundleOf({ installer: 'k3s' })('firewall.csv');
-  expect(k3s).toMatch(/10\.0\.0\.14,[^,]+,10\.0\.0\.11,10250,TCP,metrics/);
+  expect(k3s).toMatch(/^all nodes,[^,]+,all nodes,[^,]+,10250,TCP,metrics/m);
   expect(k3s).not.toContain('logs and exec');
 });
 
@@ -208,12 +208,12 @@ describe.each([
 
 it('opens the pod network for servers that run only etcd', () => {
   const table = bundleOf({ installer: 'k3s', hasEtcdHosts: true })('firewall.csv');
-  expect(table.match(/,8472,UDP/g)).toHaveLength(7 * 6);
+  expect(/([^,]+),8472,UDP/.exec(table)?.[1]?.split(' ')).toHaveLength(7);
 });
 
 it('lets the workers of k0s reach each other’s kubelets', () => {
   expect(bundleOf({ installer: 'k0s', workers: 2 })('firewall.csv')).toMatch(
-    /10\.0\.0\.14,[^,]+,10\.0\.0\.15,10250,/,
+    /10\.0\.0\.14 10\.0\.0\.15,[^,]+,10\.0\.0\.14 10\.0\.0\.15,10250,/,
   );
 });
 
@@ -267,7 +267,11 @@ it.each([
     .files.filter(({ path }) => /(?:etcd|master)-.*config\.yaml$/.test(path))
     .map(({ content }) => content.match(/disable-(?:apiserver|etcd)/g));
   expect(roles).toEqual([['disable-apiserver'], null, null]);
-  expect(connectionCsv(indexTopology(design), 'en')).toMatch(/^etcd-3,.*kube-proxy to the API/m);
+  expect(connectionCsv(indexTopology(design), 'en')).toMatch(
+    new RegExp(
+      `${design.hosts.find(({ name }) => name === 'etcd-3')!.addresses[0]}\\b.*kube-proxy to the API`,
+    ),
+  );
   const index = indexTopology(design);
   expect(runDiagnostics(index).map(({ rule }) => rule)).not.toContain('security/cert-short');
   // An API server of RKE2 keeps running when its local etcd member fails, and a TCP check keeps it

@@ -35,7 +35,7 @@ it('forwards the port of RKE2’s supervisor, and checks it on that of the API',
   expect(file('haproxy.cfg')).toContain('bind *:9345');
   expect(file('haproxy.cfg')).toMatch(/server (\S+) \S+:9345 track kube-apiservers\/\1\n/);
   expect(file('haproxy.cfg')).not.toContain('/readyz');
-  expect(file('firewall.csv')).toMatch(/,10\.0\.0\.100,9345,TCP/);
+  expect(file('firewall.csv')).toMatch(/,10\.0\.0\.100[\d. ]*,9345,TCP/);
   expect(file('README.md')).toContain('These files install your cluster with RKE2.');
 });
 

@@ -76,12 +76,12 @@ it('gives Cilium and Calico the API endpoint and the pod subnet', () => {
   });
 });
 
-it('lists the ports of the plugin for each pair of nodes, or once for many nodes', () => {
+it('lists the ports of the plugin once, however many nodes there are', () => {
   const rows = (workers: number) =>
     connectionCsv(indexTopology(designWith({ podNetwork: 'calico' }, workers)), 'en').match(
       /,4789,UDP,/g,
     );
-  expect([rows(1)?.length, rows(40)?.length]).toEqual([12, 1]);
+  expect([rows(1)?.length, rows(40)?.length]).toEqual([1, 1]);
 });
 
 it.each(['cilium', 'calico'])('prints a command for %s that a person can paste', (podNetwork) => {

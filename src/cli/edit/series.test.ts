@@ -12,7 +12,7 @@ const run = (design: Topology, ...lines: string[]): Topology =>
 const openValues = (design: Topology): string[] =>
   unfilledValuesOf(indexTopology(design)).map(({ what }) => what);
 
-/** Three masters in three cities, and one worker in the first. A new worker goes to the second. */
+/** Three masters in three cities, and one worker in the first. Another worker joins it there. */
 function cluster(names: string): Topology {
   const design = neutralSketch('zone', ['Frankfurt', 'Munich', 'Berlin'], 3, 1);
   for (const [at, host] of design.hosts.entries())
@@ -25,7 +25,7 @@ it.each([
   ['cp1 cp2 cp3 athos', '(athos-1)'],
   ['cp1 cp2 cp3 k8s-w1.corp.example', '(k8s-w2.corp.example)'],
   ['cp1 cp2 cp3 wk1-k8s', '(wk2-k8s)'],
-  ['fra-cp1 muc-cp1 ber-cp1 fra-wk1', 'worker-2'],
+  ['fra-cp1 muc-cp1 ber-cp1 fra-wk1', '(fra-wk2)'],
   ['cp1 cp2 cp3 ip-10-0-0-14', 'worker-2'],
 ])('“another” continues the last of %s with %s', (names, expected) => {
   const after = run(cluster(names), `another like=${names.split(' ').at(-1)}`);

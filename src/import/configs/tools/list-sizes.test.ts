@@ -46,6 +46,17 @@ test('a paste and an import name the same unclear sizes', () => {
     ).toEqual(['Memory: 1024', 'CPU: 2x8', 'Memory: 8–16 GB']);
 });
 
+test.each([
+  ['100', '120', [100, 120]],
+  ['root/Winter24!', 'Winter24!', [undefined, undefined]],
+])('the columns Disk and VLAN with %s and %s give %o', async (disk, vlan, read) => {
+  const list = `VM,IP,Role,Disk GB,VLAN\ncp-1,10.0.0.21,master,${disk},${vlan}`;
+  for (const design of await bothWays(list)) {
+    expect(design.hosts.map((host) => [host.diskGiB, host.vlan])).toEqual([read]);
+    expect(JSON.stringify(design.hosts)).not.toContain('Winter');
+  }
+});
+
 test('masters with one CPU are an error', async () => {
   for (const design of await bothWays('VM,IP,Role,vCPU,RAM (GB)\ncp-1,10.0.0.21,master,1,4'))
     expect(checkDesign(indexTopology(design)).diagnostics).toContainEqual(

@@ -35,3 +35,14 @@ it.each<[string, (text: string) => string]>([
 ])('does not warn of %s', async (_, edit) => {
   expect((await checkWithCopy(edit)).err).not.toContain('backup folder');
 });
+
+it('warns of the API name that a renamed copy has kept, and keeps the exit status', async () => {
+  await runCli('edit prod.json --set cluster.clusterName=shop-prd -o named.json');
+  const copied = await runCli('edit named.json --do "replace from=prd to=stg" -o staging.json');
+  expect(copied.out + copied.err).toContain('The backup target does not contain “prd”');
+  const { status, err } = await runCli('check named.json staging.json');
+  expect(err).toContain(
+    'named.json and staging.json look like two clusters, but both use k8s.corp.example.',
+  );
+  expect(status).toBe((await runCli('check prod.json')).status);
+});

@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest';
+import { runCommands } from '../../../testing/edits/run-commands.ts';
+import { topology } from '../../../testing/topology-builder.ts';
+import { indexTopology } from '../../graph/topology-index.ts';
+import { renderMessage } from '../../model/message.ts';
+import type { Topology } from '../../model/topology.ts';
+import { changedClusterWord, planReplaceWord } from './replace-word.ts';
+
+function production(backupTarget = 's3://etcd/prd'): Topology {
+  const design = topology()
+    .cluster({ clusterName: 'nl-prd', endpoint: 'k8s-prd.preprd.test' })
+    .stacked(3)
+    .workers(1)
+    .externalLoadBalancer([])
+    .cloudLoadBalancer()
+    .build();
+  for (const each of [...design.hosts, ...design.components, ...design.endpoints])
+    each.name = `prd-${each.name}`;
+  for (const each of design.endpoints) {
+    if (each.kind === 'cloud-lb') each.address = 'api-prd.cloud.test';
+    if (each.kind === 'external-lb') each.devices = [{ name: 'f5-prd01' }, { name: 'f5-prd02' }];
+  }
+  design.etcdClusters[0]!.backupTarget = backupTarget;
+  return design;
+}
+
+const toStaging = (design: Topology) =>
+  planReplaceWord(indexTopology(design), { from: 'prd', to: 'stg' });
+
+it('leaves the old word nowhere, but does not touch a longer word', () => {
+  const { command, changes } = toStaging(production());
+  const text = JSON.stringify(runCommands(production(), command));
+  expect(text.match(/[a-z]*prd/g)).toEqual(['preprd']);
+  expect(changes.filter(({ after }) => !text.includes(`"${after}"`))).toEqual([]);
+  expect(changes.map(({ before }) => before)).toEqual(
+    expect.arrayContaining(['nl-prd', 's3://etcd/prd', 'f5-prd01', 'api-prd.cloud.test']),
+  );
+});
+
+it('says that a backup target without the word is unchanged', () => {
+  const notesOf = (design: Topology): string =>
+    toStaging(design)
+      .unchanged.map((note) => renderMessage(note, 'en'))
+      .join(' ');
+  expect(notesOf(production())).not.toContain('backup');
+  expect(notesOf(production('s3://etcd/main'))).toContain(
+    'The backup target does not contain “prd”',
+  );
+});
+
+it.each([
+  ['stg-master-1', { from: 'prd', to: 'stg' }],
+  ['prd-boss-1', undefined],
+  ['prd-master-7', undefined],
+  ['stg-boss-1', undefined],
+])('takes the rename of prd-master-1 to %s for a change of the word %o', (name, word) => {
+  const before = production();
+  const after = runCommands(before, { type: 'rename', id: 'host-m1', name });
+  expect(changedClusterWord(before, after)).toEqual(word);
+});
