@@ -35,7 +35,7 @@ test('a copy becomes staging with one rename, and is not ready while it shares a
     dialog.getByRole('row', { name: /k8s-prd\.shop\.lan.*k8s-stg\.shop\.lan/ }),
   ).toBeVisible();
   await expectAccessible(designer, 'replace', '[role=dialog]');
-  await dialog.getByRole('button', { name: 'Replace 6 values' }).click();
+  await dialog.getByRole('button', { name: 'Replace 7 values' }).click();
   expect(await namesWith('prd')).toBe(0);
 
   const collision = label('files:state.shared', { other: 'Production' });
@@ -56,19 +56,19 @@ test('a third design joins the comparison, and leaves it again', async ({ design
   const library = new LibraryDriver(page);
   for (const template of ['stacked', 'bad-two-zones-2-1', 'stacked-3-zones']) {
     await designer.startFrom(template);
-    await designer.rename(template);
+    await designer.rename(`my ${template}`);
     await designer.saved();
   }
   await library.open();
-  await library.button('compareNamed', { name: 'bad-two-zones-2-1' }).click();
+  await library.button('compareNamed', { name: 'my bad-two-zones-2-1' }).click();
   const pictures = page.getByRole('dialog').locator('img');
   await expect(pictures).toHaveCount(2);
   await page.getByRole('combobox', namedBy('library:variants.add')).click();
-  await page.getByRole('option', { name: 'stacked', exact: true }).click();
+  await page.getByRole('option', { name: 'my stacked', exact: true }).click();
   await expect(pictures).toHaveCount(3);
   await page
     .getByRole('button', {
-      name: label('library:variants.remove', { name: 'stacked' }),
+      name: label('library:variants.remove', { name: 'my stacked' }),
       exact: true,
     })
     .click();

@@ -31,7 +31,7 @@ it('asks for the ports of k0s at the endpoint only if its nodes get no proxy', (
       const lists = file('firewall.csv').match(/(?<=,)[^,]*(?=,9443,)/g) ?? [];
       const targets = new Set(lists.flatMap((list) => list.split(' ')));
       const addressesPerHost = design.hosts[0]!.addresses.length;
-      expect(targets.size === shape.masters * addressesPerHost).toBe(hasProxy);
+      expect(targets.size === shape.masters! * addressesPerHost).toBe(hasProxy);
     }),
     { numRuns: 40 },
   );

@@ -11,5 +11,7 @@ export function productionDesign(): Topology {
     .oneSegment()
     .build();
   for (const each of [...design.hosts, ...design.components]) each.name = `prd-${each.name}`;
+  for (const host of design.hosts) host.interface = 'ens192';
+  design.etcdClusters[0]!.backupTarget = 's3://etcd/prd';
   return design;
 }

@@ -44,7 +44,7 @@ export const roomOfHost = (index: TopologyIndex, host: Host): FailureDomain | un
   domainChain(index, host.failureDomain).find(({ kind }) => kind !== 'hypervisor');
 
 /** What the team that provides the hosts must ensure, so that the verdict holds. */
-export function machineRequirements(index: TopologyIndex): Inline[] {
+export function hostRequirements(index: TopologyIndex): Inline[] {
   const inCloud = isLikelyInCloud(index.topology);
   const members = hostsOf(index, index.etcdMembers);
   const apartText = (hosts: readonly Host[]): Localized => {
