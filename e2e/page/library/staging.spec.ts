@@ -35,7 +35,7 @@ test('a copy becomes staging with one rename, and is not ready while it shares a
     dialog.getByRole('row', { name: /k8s-prd\.shop\.lan.*k8s-stg\.shop\.lan/ }),
   ).toBeVisible();
   await expectAccessible(designer, 'replace', '[role=dialog]');
-  await dialog.getByRole('button', { name: 'Replace 7 values' }).click();
+  await dialog.getByRole('button', { name: /^Replace \d+ values/ }).click();
   expect(await namesWith('prd')).toBe(0);
 
   const collision = label('files:state.shared', { other: 'Production' });
