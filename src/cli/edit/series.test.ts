@@ -12,7 +12,7 @@ const run = (design: Topology, ...lines: string[]): Topology =>
 const openValues = (design: Topology): string[] =>
   unfilledValuesOf(indexTopology(design)).map(({ what }) => what);
 
-/** Three masters in three cities, and one worker in the first. A new worker goes to the second. */
+/** Three masters in three cities, and one worker in the first. Another worker joins it there. */
 function cluster(names: string): Topology {
   const design = neutralSketch('zone', ['Frankfurt', 'Munich', 'Berlin'], 3, 1);
   for (const [at, host] of design.hosts.entries())
@@ -22,9 +22,9 @@ function cluster(names: string): Topology {
 
 it.each([
   ['cp1 cp2 cp3 wk1', '(wk2)'],
-  ['cp1 cp2 cp3 oslwk01', 'worker-2'],
-  ['fra-cp1 muc-cp1 ber-cp1 fra-wk1', 'worker-2'],
-])('“another” in the next city follows %s with %s', (names, expected) => {
+  ['cp1 cp2 cp3 oslwk01', '(oslwk02)'],
+  ['fra-cp1 muc-cp1 ber-cp1 fra-wk1', '(fra-wk2)'],
+])('“another” follows %s with %s', (names, expected) => {
   const after = run(cluster(names), `another like=${names.split(' ').at(-1)}`);
   expect(shownNames(after, after.hosts.slice(-1))).toBe(expected);
 });

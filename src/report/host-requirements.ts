@@ -1,0 +1,151 @@
+import { apiComponents, domainsOfKind, hostsOf } from '../design/graph/domains.ts';
+import { domainChain, domainOfKind, type TopologyIndex } from '../design/graph/topology-index.ts';
+import {
+  localizedTexts,
+  message,
+  type Localized,
+  type Message,
+  type MessageData,
+} from '../design/model/message.ts';
+import { isLikelyInCloud } from '../design/model/network/environment.ts';
+import type { FailureDomain, Host } from '../design/model/topology.ts';
+import { joinWithAnd, joinWithOr } from '../design/model/wording/join-list.ts';
+import { pictureName } from '../picture/drawn/names.ts';
+import { allGuessedFacts } from '../verdict/statement/place-facts.ts';
+import { joinSentences, type Inline } from './blocks/inline.ts';
+import { exportedHostName, namesAsRanges } from './host-sets.ts';
+
+const texts = localizedTexts({
+  stay: 'Keep every host in the location that “Machines” names for it, also after a restart or a migration.',
+  create: 'Create every host in the location that “Machines” names for it.',
+  workers: 'This includes the workers.',
+  moves: 'Within its location, a host may move to another hypervisor as far as these rules allow.',
+  pinned: 'Keep each of {hosts} on the hypervisor that “Machines” names for it.',
+  apart: 'Keep {hosts} on different hypervisors (anti-affinity rule).',
+  apartIf:
+    'If {hosts} are virtual machines, keep them on different hypervisors (anti-affinity rule).',
+  spread: 'Have the provider keep {hosts} on different hardware (anti-affinity rule).',
+  ssd: 'Give {hosts} an SSD for etcd.',
+  dedicated: 'Give {hosts} a separate disk for etcd.',
+  storage: 'Keep the disks of every host on the storage that “Machines” names for it.',
+  offStorage: 'Do not put the disks of {hosts} on {names}.',
+  separate: '{names} must be separate storage arrays, which do not fail together.',
+  located: 'The storage {name} must be in {location}, and work without any other location.',
+  redundant: 'The storage {name} must survive the loss of any one device.',
+  stretched: 'The storage {name} must survive the loss of any one device or location.',
+  ownStorage: 'Keep the disks of {hosts} on different datastores, which share no storage array.',
+});
+
+export const sharesNoHypervisor = (index: TopologyIndex, host: Host): boolean =>
+  host.ownMachine === true && !domainOfKind(index, host, 'hypervisor');
+
+/** The innermost location of a host apart from its hypervisor. A virtual machine may move within it. */
+export const roomOfHost = (index: TopologyIndex, host: Host): FailureDomain | undefined =>
+  domainChain(index, host.failureDomain).find(({ kind }) => kind !== 'hypervisor');
+
+/** What the team that provides the hosts must ensure, so that the verdict holds. */
+export function hostRequirements(index: TopologyIndex): Inline[] {
+  const inCloud = isLikelyInCloud(index.topology);
+  const members = hostsOf(index, index.etcdMembers);
+  const apartText = (hosts: readonly Host[]): Localized => {
+    if (hosts.some((host) => domainOfKind(index, host, 'hypervisor'))) return texts.apart;
+    return inCloud ? texts.spread : texts.apartIf;
+  };
+  return [
+    ...locationRequirements(index, inCloud),
+    ...placementGroups(index).flatMap(({ hosts, isPinned }) =>
+      aboutHosts(index, isPinned ? texts.pinned : apartText(hosts), hosts),
+    ),
+    ...aboutHosts(index, texts.ssd, members),
+    ...aboutHosts(
+      index,
+      texts.dedicated,
+      members.filter(({ etcdDisk }) => etcdDisk === 'dedicated'),
+    ),
+    ...storageRequirements(index, inCloud),
+  ];
+}
+
+/** `text` with the names of `hosts`, or nothing if there are none. */
+function aboutHosts(
+  index: TopologyIndex,
+  text: Localized,
+  hosts: readonly Host[],
+  more: MessageData = {},
+): Message[] {
+  const names = namesAsRanges(hosts.map((host) => exportedHostName(index, host)));
+  return hosts.length > 0 ? [message(text, { ...more, hosts: joinWithAnd(names) })] : [];
+}
+
+function locationRequirements(index: TopologyIndex, inCloud: boolean): Message[] {
+  const { hosts } = index.topology;
+  const isPlaced = (host: Host): boolean => roomOfHost(index, host) !== undefined;
+  if (!hosts.some(isPlaced)) return [];
+  const canMigrate = !inCloud && !hosts.every((host) => sharesNoHypervisor(index, host));
+  return [
+    joinSentences(
+      canMigrate ? texts.stay : texts.create,
+      hostsOf(index, index.workers).some(isPlaced) && texts.workers,
+      hosts.some((host) => domainOfKind(index, host, 'hypervisor')) && texts.moves,
+    ),
+  ];
+}
+
+/**
+ * The virtual machines of one role that could meet on a hypervisor. A group is pinned if the design
+ * has two of them on one hypervisor, because an anti-affinity rule could not hold then.
+ */
+export function placementGroups(index: TopologyIndex) {
+  return [index.loadBalancers, index.controlPlanes, index.etcdMembers]
+    .map((role) => hostsOf(index, role).filter((host) => !sharesNoHypervisor(index, host)))
+    .flatMap((hosts) =>
+      // A host can meet every host within its location, or any host if it has no location.
+      Array.from(new Set(hosts.map((host) => roomOfHost(index, host))), (room) =>
+        hosts.filter((host) => !room || domainChain(index, host.failureDomain).includes(room)),
+      ),
+    )
+    .filter((hosts) => hosts.length > 1)
+    .toSorted((a, b) => b.length - a.length)
+    .filter(
+      (hosts, at, all) =>
+        !all.slice(0, at).some((larger) => hosts.every((host) => larger.includes(host))),
+    )
+    .map((hosts) => {
+      const drawn = hosts.flatMap((host) => domainOfKind(index, host, 'hypervisor') ?? []);
+      return { hosts, isPinned: new Set(drawn).size < drawn.length };
+    });
+}
+
+function storageRequirements(index: TopologyIndex, inCloud: boolean): Message[] {
+  const arrays = domainsOfKind(index, 'storage').filter(({ id }) => index.hostsOn.has(id));
+  const names = arrays.map(pictureName);
+  const isLocal = ({ storage }: Host): boolean => storage === undefined;
+  const localMembers = hostsOf(index, index.etcdMembers).filter(isLocal);
+  // The user of a cloud does not choose the datastore of a disk.
+  const apart =
+    localMembers.length > 1 && !inCloud ? aboutHosts(index, texts.ownStorage, localMembers) : [];
+  if (arrays.length === 0) return apart;
+  const local = hostsOf(index, apiComponents(index)).filter(isLocal);
+  return [
+    joinSentences(
+      texts.storage,
+      ...aboutHosts(index, texts.offStorage, local, { names: joinWithOr(names) }),
+    ),
+    ...apart,
+    ...(arrays.length > 1 ? [message(texts.separate, { names: joinWithAnd(names) })] : []),
+    ...arrays.flatMap((array) => arrayRequirements(index, array)),
+  ];
+}
+
+/** Asks for redundancy if the user has stated it, or the verdict assumes it. */
+function arrayRequirements(index: TopologyIndex, array: FailureDomain): Message[] {
+  const name = pictureName(array);
+  const place = index.domains.get(array.parent ?? '');
+  const isRedundant =
+    array.redundant ??
+    allGuessedFacts(index).some(({ fact, element }) => fact === 'storage' && element === array.id);
+  return [
+    ...(place ? [message(texts.located, { name, location: pictureName(place) })] : []),
+    ...(isRedundant ? [message(place ? texts.redundant : texts.stretched, { name })] : []),
+  ];
+}
