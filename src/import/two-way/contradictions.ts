@@ -54,7 +54,7 @@ export function contradictionsOf(
   const otherKeys = keysOf([...hosts, ...components, ...design.endpoints, ...design.etcdClusters]);
   const isNew = (key: string): boolean =>
     keys.has(key) && !placeKeys.includes(key) && !otherKeys.includes(key) && !noName.test(key);
-  const stemOf = (key: string): string => key.replace(/\d+$/, '#');
+  const stemOf = (key: string): string => key.replace(/(?<!\d)\d+$/, '#');
   const differences = viewsOfKind.flatMap(([kind, views]) => {
     const [drawn, stored] = [membersOf(read, kind), membersOf(design, kind)];
     const stems = new Set(stored.flatMap((each) => each.keys.map(stemOf)));
