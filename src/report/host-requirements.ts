@@ -19,7 +19,7 @@ const texts = localizedTexts({
   stay: 'Keep every host in the location that “Machines” names for it, also after a restart or a migration.',
   create: 'Create every host in the location that “Machines” names for it.',
   workers: 'This includes the workers.',
-  moves: 'Within its location, a host may move to another hypervisor as far as these rules allow.',
+  moves: 'Only its hypervisor may change, as far as these rules allow.',
   pinned: 'Keep each of {hosts} on the hypervisor that “Machines” names for it.',
   apart: 'Keep {hosts} on different hypervisors (anti-affinity rule).',
   apartIf:
@@ -27,7 +27,7 @@ const texts = localizedTexts({
   spread: 'Have the provider keep {hosts} on different hardware (anti-affinity rule).',
   ssd: 'Give {hosts} an SSD for etcd.',
   dedicated: 'Give {hosts} a separate disk for etcd.',
-  storage: 'Keep the disks of every host on the storage that “Machines” names for it.',
+  storage: 'If “Machines” names a storage for a host, keep its disks there.',
   offStorage: 'Do not put the disks of {hosts} on {names}.',
   separate: '{names} must be separate storage arrays, which do not fail together.',
   located: 'The storage {name} must be in {location}, and work without any other location.',
@@ -140,7 +140,11 @@ function storageRequirements(index: TopologyIndex, inCloud: boolean): Message[] 
 /** Asks for redundancy if the user has stated it, or the verdict assumes it. */
 function arrayRequirements(index: TopologyIndex, array: FailureDomain): Message[] {
   const name = pictureName(array);
-  const place = index.domains.get(array.parent ?? '');
+  const zones = new Set(index.hostsOn.get(array.id)?.map((on) => domainOfKind(index, on, 'zone')));
+  // The verdict takes an array whose hosts are all in one zone to be there too.
+  const place =
+    index.domains.get(array.parent ?? '') ??
+    (zones.size === 1 && !array.mirrored ? [...zones][0] : undefined);
   const isRedundant =
     array.redundant ??
     allGuessedFacts(index).some(({ fact, element }) => fact === 'storage' && element === array.id);

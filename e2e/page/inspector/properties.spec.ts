@@ -117,10 +117,11 @@ test('properties of the design: name, profile, networks', async ({ unopened: des
   await inspector.choose('checks.profile', { value: 'learning' });
   await inspector.choose('cluster.environment', { value: 'aws' });
   const pods = inspector.text('cluster.podSubnets');
-  await pods.pressSequentially('10.300.0.0/16,');
+  await pods.pressSequentially('10.300.0.0/16');
+  await pods.press('Enter');
   await expect(pods).toHaveAccessibleDescription(/10\.300\.0\.0\/16 is not a network/);
   await pods.press('Escape');
-  await pods.pressSequentially('10.96.0.0/12 ');
+  await pods.pressSequentially('10.96.0.0/12');
   await designer.openPanel('hosts');
   await inspector.enter(
     page.getByRole('textbox', { name: 'DNS name of the API' }),

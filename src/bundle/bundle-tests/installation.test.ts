@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { problemTexts } from '../../testing/verdict/problem-texts.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { parseTopology } from '../../design/model/parsing/parse-topology.ts';
+import { readDocument } from '../../design/persistence/read-document.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Cluster, Topology } from '../../design/model/topology.ts';
 import { buildBundle } from '../bundle.ts';
@@ -220,13 +220,13 @@ it('says that a registry is not valid', () => {
 
 it('reads a folder of Docker Hub in an older design as kubeadm does', () => {
   const old = designWith({ kubeadm: { ClusterConfiguration: { imageRepository: 'mirror' } } });
-  const read = parseTopology(JSON.parse(JSON.stringify(old)));
+  const read = readDocument(JSON.stringify({ ...old, apiVersion: 'quorate/v1' }), 'old.json');
   expect(read.ok && read.topology.cluster).toMatchObject({ imageRegistry: 'docker.io/mirror' });
 });
 
 it('reads the registry of older designs, which is among the kept fields', () => {
   const old = designWith({ kubeadm: { ClusterConfiguration: { imageRepository: registry } } });
-  const read = parseTopology(JSON.parse(JSON.stringify(old)));
+  const read = readDocument(JSON.stringify({ ...old, apiVersion: 'quorate/v1' }), 'old.json');
   expect(read.ok && read.topology.cluster).toMatchObject({ imageRegistry: registry });
   expect(read.ok && read.topology.cluster).not.toHaveProperty('kubeadm');
 });

@@ -58,6 +58,17 @@ export const placeTerms: readonly WrittenTerm[] = [
     related: ['host', 'failure-domain'],
   },
   {
+    id: 'storage',
+    name: 'Storage array',
+    question: 'What is a storage array?',
+    what: 'A device that holds the disks of several hosts, such as the SAN behind a datastore.',
+    matters:
+      'Hosts on different hypervisors still fail together if their disks are on one array. An array fails with its zone, unless it is mirrored to another.',
+    lost: 'All hosts with their disks on it stop, also in other zones.',
+    sources: [sources.zones],
+    related: ['hypervisor', 'zone', 'failure-domain'],
+  },
+  {
     id: 'power',
     name: 'Power domain',
     question: 'What is a power domain?',

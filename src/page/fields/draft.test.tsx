@@ -125,12 +125,13 @@ describe('TagListField', () => {
   const showTags = (...start: string[]): void => show(<Held start={(stored = start)} />);
   const tags = (): (string | null)[] => page.all('li').map((tag) => tag.textContent);
 
-  it('adds values on Enter, comma and blur, and splits the text', () => {
+  it('adds values on Enter and blur, and splits the text', () => {
     showTags();
     enterText(input(), '10.0.0.1');
     type(input(), 'fd00::1');
-    expect(press(input(), ',')).toBe(false);
-    type(input(), ' 10.0.0.2；10.0.0.3 ');
+    press(input(), ',');
+    expect(stored).toEqual(['10.0.0.1']);
+    type(input(), 'fd00::1, 10.0.0.2；10.0.0.3 ');
     act(() => input().focus());
     act(() => input().blur());
     expect(tags()).toEqual(['10.0.0.1', 'fd00::1', '10.0.0.2', '10.0.0.3']);

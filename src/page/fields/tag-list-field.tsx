@@ -37,8 +37,8 @@ function splitValues(text: string): string[] {
 }
 
 /**
- * A field for a list of short texts without spaces, such as addresses. Enter, comma, space, paste
- * and leaving the field add the typed text. Backspace in the empty field edits the last value,
+ * A field for a list of short texts without spaces, such as addresses. Enter, paste and leaving the
+ * field add all typed values in one edit. Backspace in the empty field edits the last value,
  * which stays in the design until the commit.
  */
 export function TagListField({
@@ -92,10 +92,7 @@ export function TagListField({
   const handleKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
     if (isComposing(event.nativeEvent)) return;
     const last = values.at(-1);
-    if ([',', ' ', ';', '，', '；', '、'].includes(event.key)) {
-      event.preventDefault();
-      draft.commit();
-    } else if (event.key === 'Backspace' && text === '' && last !== undefined) {
+    if (event.key === 'Backspace' && text === '' && last !== undefined) {
       event.preventDefault();
       if (!draft.commit()) return;
       setEdited(last);

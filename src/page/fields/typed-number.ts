@@ -24,19 +24,27 @@ type TypedNumber =
 
 /**
  * Reads a typed number. A comma is a decimal point, unless it can mark thousands: `99,999` is a
- * percentage, but `1,500` milliseconds are refused.
+ * percentage, but `1,500` milliseconds are refused. So is `1.000`, whose zeros suggest thousands.
  */
 export function readTypedNumber(typed: string, limits: NumberLimits): TypedNumber {
   const { min = -Infinity, max = Infinity, step = 1, isBounded = false } = limits;
-  const text = typed.normalize('NFKC').replace('。', '.').trim();
+  const text = typed
+    .normalize('NFKC')
+    .replace('。', '.')
+    .replace(max === 100 ? '%' : '', '')
+    .trim();
   if (text === '') return { number: null };
   const decimal = text.replace(',', '.');
   const isNumber = /^[+-]?(\d+(?:\.\d*)?|\.\d+)(e[+-]?\d+)?$/i.test(decimal);
   const number = Number(decimal);
   if (!isNumber || !Number.isFinite(number)) return { problem: numberNeeded };
   const isSmallFraction = step < 1 && max < 1000;
-  if (!isSmallFraction && /^[+-]?[1-9]\d{0,2},\d{3}$/.test(text)) {
-    const readings = { text, thousands: text.replace(',', ''), decimal: String(number) };
+  if (
+    !isSmallFraction &&
+    /^[+-]?[1-9]\d{0,2}[,.]\d{3}$/.test(text) &&
+    (text.includes(',') || text.endsWith('0'))
+  ) {
+    const readings = { text, thousands: text.replace(/[,.]/, ''), decimal: String(number) };
     return { problem: message(texts.ambiguous, readings) };
   }
   return isBounded && (number < min || number > max)

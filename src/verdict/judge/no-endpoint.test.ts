@@ -12,7 +12,7 @@ import { judge } from './judge.ts';
 it.each(installerIds.filter((installer) => installerOf({ installer }).proxy))(
   '%s without an endpoint has the verdict and the failures of the direct endpoint',
   (installer) => {
-    const bare = () => topology().cluster({ installer }).zones(3).stacked(3).workers(2);
+    const bare = () => topology().cluster({ installer }).zones(3).stacked(3).workers(3);
     const index = indexTopology(bare().build());
     const draft = new DesignDraft(index);
     switchLoadBalancing(draft, 'direct');

@@ -15,9 +15,9 @@ export const texts = {
   shapes: 'How each shape was read',
   edited: 'You edited the design, and a correction here would replace it. Undo your edits first.',
   editedDiagram: {
-    title: '{file}: open the design or the drawing?',
+    title: '{file}: open the embedded design, or read the shapes?',
     choices:
-      'The embedded design is complete, but lacks the edits. The drawing has the edits, but lacks most settings.',
+      'The embedded design is complete, but lacks the edits. The diagram’s shapes have the edits, but lack most settings.',
     design: 'Open embedded design',
     drawing: 'Read drawing',
   },

@@ -48,7 +48,9 @@ const invalidCase = (element: string, kind: FaultKind) => ({
 ruleTester(rule, {
   valid: [{ name: 'a design without imported files', topology: soundDesign() }],
   invalid: [
-    ...hostFaults.map((kind) => invalidCase('host-m1', kind)),
+    ...hostFaults.map((kind) =>
+      invalidCase(kind === 'haproxy-rejects' ? 'host-lb1' : 'host-m1', kind),
+    ),
     ...loadBalancerFaults.map((kind) => invalidCase('lb1', kind)),
     ...vipFaults.map((kind) => invalidCase('vip', kind)),
     ...(
