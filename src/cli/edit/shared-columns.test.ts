@@ -4,7 +4,9 @@ import { expect, it } from 'vitest';
 import { domainsOfKind } from '../../design/graph/domains.ts';
 import { domainOfKind, indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { designFromPastedHosts } from '../../testing/edits/pasted-rows.ts';
+import { parseHostList } from '../../import/configs/tools/read-list.ts';
+import { planListPaste } from '../../import/open/pasted-list.ts';
+import { designFromPastedHosts, parsePastedTable } from '../../testing/edits/pasted-rows.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import type { CliEnvironment } from '../command.ts';
@@ -108,4 +110,27 @@ it('puts each host into the power domain of its cell, or is not green', () => {
     { numRuns: 40 },
   );
   expect(outcomes.size).toBe(2);
+});
+
+it.each([
+  ['array-a-lun1', 'array-a-lun2', true],
+  ['ds01', 'DS02', true],
+  ['san-a-lun1', 'san-b-lun1', false],
+  ['array1', 'array2', false],
+])('asks whether %s and %s are one array: %s', (one, two, isAsked) => {
+  const { checks } = designFromPastedHosts(listOf('Datastore', one, two, 'local'));
+  expect(checks.leftOut?.some(({ kind }) => kind === 'guessed-arrays') ?? false).toBe(isAsked);
+});
+
+it('asks about the line of a third site beside two rooms with arrays, also without workers', () => {
+  const text = listOf('Zone,Datastore', 'Room A,san-a', 'Room B,san-b', 'Office,local');
+  const { facts } = judge(indexTopology(designFromPastedHosts(text)));
+  expect(facts.map(({ fact }) => fact)).toContain('line');
+});
+
+it('shows a row as changed if only its storage differs', () => {
+  const design = designFromPastedHosts(listOf('Datastore', 'san-a', 'san-b', 'local'));
+  const table = parsePastedTable(listOf('Datastore', 'san-a', 'san-a', 'local'));
+  const { rows } = planListPaste(design, [parseHostList(table, {}, design)], false);
+  expect(rows.map(({ change }) => change)).toEqual(['same', 'change', 'same', 'same']);
 });

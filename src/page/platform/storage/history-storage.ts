@@ -28,6 +28,9 @@ const database = lazyDatabase<HistorySchema>('quorate-history', (db) => {
   db.createObjectStore('steps', { keyPath: 'designId' }).createIndex('savedAt', 'savedAt');
 });
 
+/** A tab with an earlier version writes its steps under the bare `designId`, and must not replace these. */
+const keyOf = (designId: string): string => `${designId} ${apiVersion}`;
+
 /**
  * Stores the undo steps of a design in this browser. IndexedDB keeps the parts that steps share only
  * once, so all steps are little larger than the design.
@@ -40,12 +43,13 @@ export async function saveUndoSteps(
   const transaction = (await database()).transaction('steps', 'readwrite');
   const { store } = transaction;
   await store.put({
-    designId,
+    designId: keyOf(designId),
     savedAt: Date.now(),
     topology,
     past: past.slice(-most.steps),
     future: future.slice(0, most.steps),
   });
+  await store.delete(designId);
   const oldest = await store.index('savedAt').getAllKeys();
   await Promise.all(oldest.slice(0, -most.designs).map((key) => store.delete(key)));
   await transaction.done;
@@ -56,7 +60,8 @@ export async function loadUndoSteps(
   designId: string,
   text: string,
 ): Promise<UndoSteps | undefined> {
-  const row = await (await database()).get('steps', designId);
+  const db = await database();
+  const row = (await db.get('steps', keyOf(designId))) ?? (await db.get('steps', designId));
   return row && undoStepsEndingAt(text, row);
 }
 
@@ -88,5 +93,6 @@ function readSteps(steps: readonly HistoryEntry[]): HistoryEntry[] | undefined {
 }
 
 export async function deleteUndoSteps(designId: string): Promise<void> {
-  await (await database()).delete('steps', designId);
+  const db = await database();
+  await Promise.all([keyOf(designId), designId].map((key) => db.delete('steps', key)));
 }
