@@ -1,9 +1,11 @@
 /**
  * `npm start` builds the designer if the sources are newer than the last build, serves it on this
  * computer only, and opens it in the browser if there is a screen.
+ * `npm start -- --port 8080` chooses the port.
  */
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { parseArgs } from 'node:util';
 import { build, preview } from 'vite';
 import { removeServiceWorker } from './build/vite-no-worker.mjs';
 
@@ -16,6 +18,8 @@ const SOURCES = [
   'docs',
   'README.md',
   'README.zh-CN.md',
+  'CHANGELOG.md',
+  'CHANGELOG.zh-CN.md',
   'index.html',
   'embed.html',
   'vite.config.ts',
@@ -41,6 +45,30 @@ function hasScreen() {
   return Boolean(process.env['DISPLAY'] ?? process.env['WAYLAND_DISPLAY']);
 }
 
+/**
+ * Ends the program with `message`, and with the exit status for wrong usage.
+ *
+ * @param {string} message
+ * @returns {never}
+ */
+function refuse(message) {
+  console.error(message);
+  process.exit(2);
+}
+
+/** The number after `--port`, or undefined without that option. */
+function chosenPort() {
+  const usage = 'npm start takes only a port from 1 to 65535. Example: npm start -- --port 8080';
+  try {
+    const { port } = parseArgs({ options: { port: { type: 'string' } } }).values;
+    if (port === undefined) return undefined;
+    return /^[1-9]\d*$/.test(port) && Number(port) <= 65_535 ? Number(port) : refuse(usage);
+  } catch {
+    return refuse(usage);
+  }
+}
+
+const port = chosenPort();
 const sourcesChanged = Math.max(...SOURCES.map((name) => newest(path.join(ROOT, name))));
 if (newest(BUILT) < sourcesChanged) {
   console.log('Building the designer …');
@@ -50,11 +78,11 @@ if (newest(BUILT) < sourcesChanged) {
 const server = await preview({
   root: ROOT,
   plugins: [removeServiceWorker()],
-  preview: { open: hasScreen() },
-});
+  preview: { open: hasScreen(), ...(port !== undefined && { port, strictPort: true }) },
+}).catch((/** @type {Error} */ error) => refuse(`Quorate cannot start: ${error.message}`));
 const [address = ''] = server.resolvedUrls?.local ?? [];
 const usual = `http://localhost:${server.config.preview.port}/`;
-if (address !== usual) {
+if (port === undefined && address !== usual) {
   console.log(
     `Each port has its own saved designs. Designs that you saved at ${usual} appear only there.\n` +
       'If Quorate already runs there, open that address. Otherwise stop the program on that port, and run npm start again.',

@@ -1,38 +1,76 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer as createHttpServer } from 'node:http';
-import { createServer } from 'node:net';
+import { type AddressInfo, createServer } from 'node:net';
 import path from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { usualPort } from '../../src/cli/serve/start-designer.ts';
 import { commandLine } from './command-line.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const { folder, quorate } = commandLine();
 
-it('npm start says where the designs are if it takes another port', async () => {
-  // `start.mjs` runs in a copy, so that it never rebuilds the `dist` that other tests read.
-  cpSync(path.join(root, 'tools'), path.join(folder, 'tools'), { recursive: true });
-  symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'), 'junction');
-  mkdirSync(path.join(folder, 'dist'));
-  writeFileSync(path.join(folder, 'dist/index.html'), '');
-  // After an error, another program holds the port, which serves the test as well.
-  const holder = createServer().listen(usualPort, 'localhost');
-  await new Promise((resolve) => holder.once('listening', resolve).once('error', resolve));
-  const start = spawn(process.execPath, [path.join(folder, 'tools/start.mjs')], {
+/** Runs `start.mjs` until it is ready or has ended. `status` is null while it runs. */
+async function npmStart(...options: string[]) {
+  const start = spawn(process.execPath, [path.join(folder, 'tools/start.mjs'), ...options], {
     env: { ...process.env, CI: 'true' },
   });
-  onTestFinished(() => {
-    start.kill();
-    holder.close();
-  });
+  onTestFinished(() => void start.kill());
   let printed = '';
-  for await (const chunk of start.stdout) {
-    printed += String(chunk);
-    if (printed.includes('Ctrl+C')) break;
-  }
-  expect(printed).toContain(`Designs that you saved at http://localhost:${usualPort}/`);
+  await new Promise((resolve) => {
+    start.once('close', resolve);
+    for (const stream of [start.stdout, start.stderr]) {
+      stream.on('data', (chunk) => {
+        printed += String(chunk);
+        if (printed.includes('Ctrl+C')) resolve(undefined);
+      });
+    }
+  });
+  return { printed, status: start.exitCode };
+}
+
+describe('npm start', () => {
+  beforeEach(() => {
+    // `start.mjs` runs in a copy, so that it never rebuilds the `dist` that other tests read.
+    if (existsSync(path.join(folder, 'dist'))) return;
+    cpSync(path.join(root, 'tools'), path.join(folder, 'tools'), { recursive: true });
+    symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'), 'junction');
+    mkdirSync(path.join(folder, 'dist'));
+    writeFileSync(path.join(folder, 'dist/index.html'), '');
+  });
+
+  it('says where the designs are if it takes another port', async () => {
+    // After an error, another program holds the port, which serves the test as well.
+    const holder = createServer().listen(usualPort, 'localhost');
+    onTestFinished(() => void holder.close());
+    await new Promise((resolve) => holder.once('listening', resolve).once('error', resolve));
+    const { printed } = await npmStart();
+    expect(printed).toContain(`Designs that you saved at http://localhost:${usualPort}/`);
+  });
+
+  it('takes the port of --port, and no other', async () => {
+    const holder = createServer().listen(0, 'localhost');
+    onTestFinished(() => void holder.close());
+    await once(holder, 'listening');
+    const port = String((holder.address() as AddressInfo).port);
+    expect(await npmStart('--port', port)).toEqual({
+      printed: expect.stringContaining(`Port ${port} is already in use`),
+      status: 2,
+    });
+    await once(holder.close(), 'close');
+    expect(await npmStart('--port', port)).toEqual({
+      printed: `Quorate is ready: http://localhost:${port}/\nPress Ctrl+C to stop.\n`,
+      status: null,
+    });
+  });
+
+  it.each(['--port=65536', '8080'])('answers %s with an example', async (option) => {
+    expect(await npmStart(option)).toEqual({
+      printed: expect.stringContaining('npm start -- --port 8080'),
+      status: 2,
+    });
+  });
 });
 
 it('open without a file serves the designer, and a second call shows the same address', async () => {
