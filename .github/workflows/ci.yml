@@ -112,7 +112,8 @@ jobs:
       - id: deploy
         uses: actions/deploy-pages@v5
 
-  # The action downloads this archive, so that it need not build Quorate in every run.
+  # The action downloads the package, so that it need not build Quorate in every run. The zip has
+  # the built page, for a web server without Node.js.
   release:
     if: github.ref_type == 'tag'
     needs: [test, action, image]
@@ -128,7 +129,10 @@ jobs:
           node-version: 22
       - run: npm ci
       - run: npm pack
-      - name: Attach the archive to the release
+      - name: Zip the page that npm pack has built
+        working-directory: dist
+        run: zip -qr "../quorate-page-${GITHUB_REF_NAME#v}.zip" .
+      - name: Attach both to the release
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
@@ -136,8 +140,9 @@ jobs:
           # Exists only if the tag names the version.
           archive="quorate-${GITHUB_REF_NAME#v}.tgz"
           test -f "$archive"
+          page="quorate-page-${GITHUB_REF_NAME#v}.zip"
           if gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1; then
-            gh release upload "$GITHUB_REF_NAME" "$archive" --clobber
+            gh release upload "$GITHUB_REF_NAME" "$archive" "$page" --clobber
           else
-            gh release create "$GITHUB_REF_NAME" "$archive" --verify-tag --notes 'See CHANGELOG.md.'
+            gh release create "$GITHUB_REF_NAME" "$archive" "$page" --verify-tag --notes 'See CHANGELOG.md.'
           fi
