@@ -17,7 +17,7 @@ export interface RunbookStep extends Step {
   readonly undoDestroys?: Localized;
   /**
    * The kind of step, which decides what `setup.sh` does with it on a running cluster. Without a
-   * role, the step runs whenever its check fails.
+   * role, the step runs whenever its check fails, so a step that could then do harm needs one.
    */
   readonly role?:
     | 'founding'

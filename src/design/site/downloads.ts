@@ -86,6 +86,9 @@ const texts = localizedTexts({
 
 /**
  * Everything that the installation of a design downloads.
+ *
+ * This is the only list of what comes from where, so every text about downloads prints from it.
+ *
  * @param isByHand whether a person follows the README of “Config files”, so that no script of the
  * installer runs
  */

@@ -16,7 +16,11 @@ type OrdinaryPlan = (index: TopologyIndex) => Command | undefined;
 const earlierDesignsOf = ({ history }: DesignWithHistory) =>
   history.past.map(({ topology }) => topology);
 
-/** The edit that `plan` gives, in which the lost hosts of the undo history return. */
+/**
+ * The edit that `plan` gives, in which the lost hosts of the undo history return.
+ *
+ * Every + button of the page goes through here. Repairs and fixes know no history.
+ */
 export function planLayerEdit(
   design: DesignWithHistory,
   plan: OrdinaryPlan,

@@ -152,6 +152,7 @@ function endpointTraitGuard<T extends Trait>(trait: T) {
     endpointKindHas(element?.kind, trait);
 }
 
+// Ask these guards instead of listing kinds of endpoints, so that a new kind needs only its traits.
 export const hasAddress = endpointTraitGuard('address');
 export const hasChosenAddress = endpointTraitGuard('chosenAddress');
 export const hasHolders = endpointTraitGuard('holders');
