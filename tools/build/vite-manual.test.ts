@@ -77,17 +77,11 @@ describe('the manual still has', () => {
     expect(paths.filter((path) => !files.has(path))).toEqual([]);
   });
 
-  it.each([
-    ['upgrading.html', 'from-any-version changed-after-0120', 'from-#-or-earlier changed-in-#'],
-    ['upgrading.zh-CN.html', '从任何版本 0120-之后的变化', '从-#-或更早版本 #-的变化'],
-  ])('the anchors by version in %s, without a text', (page, single, forEachVersion) => {
-    const versions = Array.from({ length: 11 }, (_, at) => `0${at + 2}0`);
-    const ids = [single, ...versions.map((each) => forEachVersion.replaceAll('#', each))];
-    const html = String(files.get(`manual/${page}`));
-    const missing = ids
-      .flatMap((each) => each.split(' '))
-      .filter((id) => !html.includes(`<a id="${id}"></a>`));
-    expect(missing).toEqual([]);
+  it.each(['', '.zh-CN'])('the upgrade steps, in CHANGELOG%s.html', (language) => {
+    expect(String(files.get(`manual/index${language}.html`))).toContain(
+      `href="CHANGELOG${language}.html"`,
+    );
+    expect(String(files.get(`manual/CHANGELOG${language}.html`))).toContain('apt-mark hold');
   });
 
   it.each([
