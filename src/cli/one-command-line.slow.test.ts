@@ -117,7 +117,7 @@ describe.each([
 });
 
 it.each([
-  ['compare prod.zip prod.zip', 'no.csv', 'text, json, markdown, yaml'],
+  ['compare prod.zip prod.zip', 'no.csv', 'text, json, markdown, yaml, svg, png'],
   ['analyze prod.zip', 'no.sarif', 'text, json, yaml'],
   ['simulate prod.zip', 'no.csv', 'text, json, yaml'],
   ['plan prod.zip prod.zip', 'no.html', 'text, summary, json, markdown, yaml, zip, a folder'],

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { writeDocument } from '../../design/persistence/write-document.ts';
+import { designFileText } from '../../design/persistence/rewrite-document.ts';
 import { escapeNonAscii } from '../../format/svg-element.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { readChecksum } from '../output/diagram-checksum.ts';
@@ -27,7 +27,9 @@ describe('quorate render', () => {
       expect(written).toEqual({ status: 0, out: '', err: `Wrote ${file}\n` });
       const read = await quorate('import', file, '-o', at(`${extension}.topology.json`));
       expect(read.status).toBe(0);
-      expect(readFileSync(at(`${extension}.topology.json`), 'utf8')).toBe(writeDocument(design));
+      expect(readFileSync(at(`${extension}.topology.json`), 'utf8')).toBe(
+        designFileText('a.json', design),
+      );
       const { out } = await quorate('render', file);
       expect(out).toMatch(/^flowchart TD\n/);
       expect(out).not.toContain('quorate1:');
@@ -53,7 +55,7 @@ describe('quorate render', () => {
     expect(await drawn('--addresses')).toContain('master-1<br/>10.0.0.13');
     for (const view of viewNames) {
       expect(await drawn('--view', view, '--no-addresses')).toMatch(
-        /^(?![^]*10\.0\.0\.)[^]*master-1/,
+        /^(?![^]*10\.0\.0\.)[^]*(?:master-1|all masters)/,
       );
     }
     expect(await drawn()).toContain('quorate-title[');

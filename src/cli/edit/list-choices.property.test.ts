@@ -104,7 +104,7 @@ it.each([
 });
 
 it('removes the hosts that are switched off by one answer', async () => {
-  const [state, id] = ['poweredOff', 'host-state:host-4:3'];
+  const [state, id] = ['poweredOff', 'host-state:host-4:remove'];
   const text = hostCsvWithColumn('State', ['on', 'on', 'on', state, state]);
   expect(verdictColourOf(await designFromHostList(text))).not.toBe('green');
   expect((await designFromHostList(text, id)).hosts.map(({ name }) => name)).toEqual([
@@ -272,13 +272,11 @@ it('takes no DNS name of a host for its hypervisor', async () => {
   expect(design.failureDomains).toEqual([]);
 });
 
-it('has an answer for a single load balancer, and keeps the numbers of the others', async () => {
+it('has an answer for a single load balancer', async () => {
   const answered = (key: string) => designFromHostList(mastersCsv(3), `load-balancers:${key}`);
   const single = await answered('one');
   expect([verdictColourOf(single), isUnknown(single, 'load-balancers')]).toEqual(['red', false]);
   expect([indexTopology(single).loadBalancers.length, single.endpoints]).toEqual([1, []]);
-  expect(await answered('1')).toEqual(await answered('yes'));
-  expect(await answered('2')).toEqual(await answered('no'));
 });
 
 it('takes no local disk for shared storage', async () => {

@@ -86,7 +86,7 @@ describe('render -o', () => {
   it('saves a firewall table as CSV, and refuses another table', async () => {
     await succeed('render a.yaml -o b.csv');
     const before = readFileSync('b.csv');
-    changeDesign();
+    await succeed('edit a.yaml --set cluster.apiServerPort=7443');
     await succeed('render a.yaml -o b.csv');
     expect(copies()).toEqual([before]);
     writeFileSync('b.csv', 'name,address\n');

@@ -132,7 +132,7 @@ it('changes nothing on a second paste, and forgets the mark of a corrected list'
 });
 
 describe('a red verdict stays red', () => {
-  const pair = 'name,ip,role\ncp1,10.0.0.1,master\ncp2,10.0.0.2,master\n';
+  const pair = 'name,ip,role\ncp1,10.0.0.1,master+etcd\ncp2,10.0.0.2,master+etcd\n';
 
   it.each([
     pair,
