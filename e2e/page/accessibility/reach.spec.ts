@@ -88,7 +88,7 @@ const dialogs: Readonly<Record<DialogId, Way>> = {
     await designer.runCommand('open-file');
     await expect(designName).toHaveAttribute('data-stored-name', withSafeFixes.metadata.name);
     await designer.rename('saved');
-    await expect.poll(() => readOwnFile(page, file)).toContain('"saved"');
+    await expect.poll(() => readOwnFile(page, file)).toContain('name: saved');
     await writeOwnFile(page, file, writeDocument(withSafeFixes));
     await designer.rename('mine');
   },

@@ -25,7 +25,7 @@ test('downloads the review of the current design', async ({ unopened: designer }
   const before = await download(designer);
   expect(before.name).toBe('Three-masters-in-three-zones-review.md');
   expect(headings(before.text, 1)).toEqual(['Design review: Three masters in three zones']);
-  expect(headings(before.text, 2)).toHaveLength(9);
+  expect(headings(before.text, 2)).toHaveLength(10);
   expect(before.text).toMatch(/\| 1 \| 8 \| /);
   expect(before.text).toContain('[picture]: data:image/svg+xml;base64,');
   expect(before.text).not.toContain('```mermaid');

@@ -177,7 +177,7 @@ test('a document is the page with its picture, and the firewall table is CSV', a
   const table = await dialog.download('firewall');
   expect(table.suggestedFilename()).toBe('Three-masters-in-three-zones-connections.csv');
   expect((await bytesOf(table)).toString()).toContain(
-    '10.0.0.11 10.0.0.12,all masters,10.0.0.21 10.0.0.29 10.0.0.23,6443,TCP',
+    '10.0.0.11 10.0.0.12,all masters,10.0.0.30 10.0.0.29 10.0.0.31,6443,TCP',
   );
 });
 

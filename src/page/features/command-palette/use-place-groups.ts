@@ -24,6 +24,8 @@ import {
 import { texts } from './texts.ts';
 
 const mostInGroup = 6;
+/** The score of a text that equals the query. */
+const wholeMatch = 100;
 
 export interface PlaceGroup extends SearchListGroup {
   readonly score: number;
@@ -76,6 +78,9 @@ export function usePlaceGroups(query: string): readonly PlaceGroup[] {
       ...(place.to === 'front' && whyNoFront && { disabled: true, note: pick(whyNoFront) }),
       go: () => goToPlace(workspace.session, place),
     }));
-    return found[0] ? [{ id, label, items, score: weight * found[0].score }] : [];
+    const best = found[0]?.score ?? 0;
+    // A word such as “zone” begins many choices, but more likely means the action that adds one.
+    const score = weight * (best < wholeMatch ? 0.7 * best : best);
+    return found[0] ? [{ id, label, items, score }] : [];
   });
 }
