@@ -201,12 +201,12 @@ test('flags, feature gates and versions of the control plane are set and checked
   const { canvas, inspector, page, problems } = designer;
   await designer.openPanel('settings');
   await inspector.root.getByRole('button', { name: /^Flags and feature gates/ }).click();
-  await inspector.text('cluster.featureGates').pressSequentially('Some=maybe ');
+  await inspector.text('cluster.featureGates').pressSequentially('Some=maybe\n');
   await expect(inspector.text('cluster.featureGates')).toHaveAccessibleDescription(
     /RootlessControlPlane=true/,
   );
   await page.keyboard.press('Escape');
-  await inspector.text('cluster.featureGates').pressSequentially('Some=false ');
+  await inspector.text('cluster.featureGates').pressSequentially('Some=false\n');
   const manager = inspector.root.getByRole(
     'group',
     namedBy(propertyLabels('cluster', ['controllerManagerOptions'])),

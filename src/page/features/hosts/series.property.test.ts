@@ -203,7 +203,7 @@ it('changes no other cell of an imported cluster, even when all its facts are en
         { type: 'update-settings', part: 'checks', patch: { unknown: undefined } },
       ];
       const imported = runCommands(
-        { ...start, checks: { ...start.checks, unknown } },
+        { ...start, checks: { ...start.checks, unknown, running: true } },
         ...answers.slice(0, answered),
       );
       typeAll(imported, all, (before, after) => expect(after.value).toBe(before.value));

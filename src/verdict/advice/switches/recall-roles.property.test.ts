@@ -21,6 +21,8 @@ const samples: Readonly<Record<string, readonly unknown[]>> = {
   availability: [0.9, 0.999],
   cpus: [4, 16],
   memoryGiB: [8, 64],
+  diskGiB: [40, 200],
+  vlan: [120, 130],
   disk: ['ssd', 'nvme'],
   fsyncP99: [2, 30],
   etcdDisk: ['dedicated', 'shared'],
