@@ -34,7 +34,6 @@ export const bankSettings = {
 export function bankDesign(): Topology {
   const builder = topology('Core banking').profile('production');
   for (const { name } of sites) builder.domain('zone', name);
-  builder.with(({ failureDomains }) => Object.assign(failureDomains[2]!, { ownLines: true }));
   return builder
     .stacked(5, { in: ['dc-north', 'dc-south', 'office', 'dc-north', 'dc-south'] })
     .workers(4, { in: ['dc-north', 'dc-south'] })
@@ -48,7 +47,8 @@ export function bankDesign(): Topology {
       podSubnets: ['172.20.0.0/16'],
       serviceSubnets: ['172.21.0.0/16'],
     })
-    .with(({ hosts, network, etcdClusters }) => {
+    .with(({ hosts, network, etcdClusters, failureDomains }) => {
+      failureDomains[2]!.ownLines = true;
       for (const cluster of etcdClusters) cluster.backupTarget = 'backup.bank.example';
       network.hostSubnets = sites.map((site) => ({
         cidr: `${site.network}.0/24`,

@@ -17,6 +17,7 @@ export function preloadPanels({ document, session }: Workspace): Promise<void> {
     [
       LazyOpenPanel.preload,
       lazyPanels.files.preload,
+      () => import('../../platform/storage/other-designs.ts'),
       lazyPanels.mermaid.preload,
       () => import('../../ui/code-view/highlight.ts'),
       async () => (await import('../../ui/code-view/code-view.tsx')).preloadCodeEditor(),
