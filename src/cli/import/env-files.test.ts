@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Topology } from '../../design/model/topology.ts';
+import { topologySchema } from '../../design/model/topology.ts';
 import { withEnvValues } from '../../import/open/env-values.ts';
 import { haproxyFile, keepalivedFile } from '../../testing/imports/imported.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
@@ -21,7 +21,7 @@ async function importWithEnv(env: string, text: string, files = `lb/${env} lb/*`
   const named = files.replace('lb/*', 'lb/haproxy.cfg lb/keepalived.conf');
   const { out, err } = await runCli(`import ${named} -o d.json --force`);
   const design = readFileSync('d.json', 'utf8');
-  const { hosts, endpoints } = JSON.parse(design) as Topology;
+  const { hosts, endpoints } = topologySchema.parse(JSON.parse(design));
   const addresses = [...endpoints.map((each) => each['address']), ...hosts.map((a) => a.addresses)];
   return { addresses: addresses.flat().join(' '), said: out + err, design };
 }

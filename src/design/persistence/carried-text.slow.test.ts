@@ -2,6 +2,7 @@ import { base64urlnopad } from '@scure/base';
 import fc from 'fast-check';
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
+import { publishableDesign } from '../model/secrets/publishable-design.ts';
 import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
 import { renderMessage } from '../model/message.ts';
 import { templates } from '../model/templates/registry.ts';
@@ -21,13 +22,15 @@ function encodeText(text: string): string {
 }
 
 describe('encodeTopology', () => {
-  it('restores any design exactly', () => {
+  it('restores any design exactly, apart from its secrets', () => {
     fc.assert(
       fc.property(arbitraryTopology(), (topology) => {
         const word = encodeTopology(topology);
         expect(word).toMatch(/^quorate1:[\w-]+$/);
         const result = readEncodedTopology(word, 'x');
-        expect(result.ok && writeDocument(result.topology)).toBe(writeDocument(topology));
+        expect(result.ok && writeDocument(result.topology)).toBe(
+          writeDocument(publishableDesign(topology)),
+        );
         expect(result.ok && encodeTopology(result.topology)).toBe(word);
       }),
     );
