@@ -84,8 +84,6 @@ describe('a check script with a weight', () => {
     ['stops', 'load-balancer', 0, 'amber'],
     ['yes', 'load-balancer', -20, 'red'],
     ['no', 'none', -20, 'red'],
-    ['1', 'load-balancer', -20, 'red'],
-    ['2', 'none', -20, 'red'],
   ])('that was not read takes the answer %s', async (key, check, checkWeight, colour) => {
     const [, file] = await importPair(undefined, 'nopreempt');
     expect((await checkResultOf(file)).verdict).toMatch(

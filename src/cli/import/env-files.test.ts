@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { topologySchema } from '../../design/model/topology.ts';
+import { topologySchema, type Topology } from '../../design/model/topology.ts';
 import { withEnvValues } from '../../import/open/env-values.ts';
 import { haproxyFile, keepalivedFile } from '../../testing/imports/imported.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';

@@ -179,7 +179,7 @@ describe('a table', () => {
   });
 
   it.each([
-    ['Disk (GB)', '40', '40', '80'],
+    ['OS', 'Ubuntu', 'Ubuntu', 'Debian'],
     ['BMC IP', '10.30.0.21', '10.30.0.22', '10.30.0.23'],
   ])('is complete without its column %s, and says so', async (head, ...cells) => {
     const { leftOut, notes } = await importFiles(table(head, ...cells));
