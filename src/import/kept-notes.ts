@@ -27,3 +27,6 @@ export function withExtrasInDescription(
   if (shown < items.length) lines.push(`… +${items.length - shown}`);
   return { ...topology, metadata: { ...topology.metadata, description: lines.join('\n') } };
 }
+
+/** The note on the files of a folder that no importer has read. */
+export const skippedFiles = { en: 'Skipped, because these are not known config files: {list}.' };

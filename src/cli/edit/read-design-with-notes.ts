@@ -2,7 +2,7 @@ import { skippedInputLines } from '../../design/model/provenance/left-out.ts';
 import type { GivenConfig } from '../../import/configs/read-configs.ts';
 import type { ImportCandidate } from '../../import/import-candidate.ts';
 import type { ImportedDesign } from '../../import/importer.ts';
-import { withExtrasInDescription } from '../../import/kept-notes.ts';
+import { skippedFiles, withExtrasInDescription } from '../../import/kept-notes.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { CliEnvironment } from '../command.ts';
@@ -66,7 +66,9 @@ export async function readDesignWithNotes(
     const asked = (design.requests ?? []).map(tell);
     requests.push(...(design.shapes.length > 0 ? marks : []), ...asked);
     notes.unshift(...marks);
-    notes.push(...asked, ...design.notes.map(tell));
+    // `log` has already named the skipped files.
+    const others = design.notes.filter(({ text }) => text.en !== skippedFiles.en);
+    notes.push(...asked, ...others.map(tell));
     const masters = design.topology.components.flatMap(({ kind, name }) =>
       kind === 'control-plane' ? toShortLine(name) : [],
     );

@@ -68,7 +68,7 @@ it.each([
 
 it('reads a column of an unknown name as power domains', async () => {
   const text = listOf('Rack,Strom', 'r1,A1', 'r2,A1', 'r3,B1');
-  expect(fatalNames(await designOf(text, 'column:Strom:power'))).toEqual(['A1']);
+  expect(fatalNames(await designOf(text, 'list:Strom=power'))).toEqual(['A1']);
 });
 
 it.each([

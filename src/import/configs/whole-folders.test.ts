@@ -5,6 +5,8 @@ import {
   keepalivedFile,
   summarizeImport,
 } from '../../testing/imports/imported.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { evaluateScenario } from '../../verdict/analysis/evaluate.ts';
 import { importClusters, isConfig } from './read-configs.ts';
 
 const threeMasters = ['m1 10.0.0.11', 'm2 10.0.0.12', 'm3 10.0.0.13'];
@@ -249,4 +251,17 @@ describe('containers', () => {
     expect(topology.components[0]).toMatchObject({ kind: 'load-balancer', port: 8443 });
     await expect(importFiles({ 'compose.yaml': compose })).rejects.toThrow('such as haproxy.cfg');
   });
+});
+
+it('fails with the only etcd member that kubeadm’s endpoints name', async () => {
+  const members = [1, 2, 3].map((n) => `e${n}=https://10.0.0.2${n}:2380`).join(',');
+  const { topology } = await importFiles({
+    'haproxy.cfg': haproxyFile({ servers: ['m1 10.0.0.11:6443', 'm2 10.0.0.12:6443'] }),
+    'e1/etcd.env': `ETCD_NAME=e1\nETCD_INITIAL_CLUSTER=${members}\n`,
+    'kubeadm.yaml':
+      'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\netcd: {external: {endpoints: ["https://10.0.0.21:2379"]}}\n',
+  });
+  const index = indexTopology(topology);
+  const failed = topology.hosts.filter(({ name }) => name === 'e1').map(({ id }) => id);
+  expect(evaluateScenario(index, { failed })[0]?.api).toBe('unavailable');
 });

@@ -1,6 +1,6 @@
 import { cidrContains, ipFamily } from '../../../design/model/network/ip.ts';
 import type { LeftOut } from '../../../design/model/provenance/left-out.ts';
-import { message, type Localized } from '../../../design/model/message.ts';
+import { message } from '../../../design/model/message.ts';
 import { memoizeWeak } from '../../../design/model/utils/memoize.ts';
 import { hasAddress } from '../../../design/model/schema/endpoint-traits.ts';
 import type { Topology } from '../../../design/model/topology.ts';
@@ -9,6 +9,7 @@ import { withLeftOut } from '../../left-out.ts';
 import type { Fact, GivenConfig } from '../facts.ts';
 import { hostsInFact } from '../assemble/clusters-apart.ts';
 import type { ReadSource } from '../read-sources.ts';
+import { skippedFiles } from '../../kept-notes.ts';
 import { shortName } from '../text/address-port.ts';
 import { withDialedMasters } from './dialed-masters.ts';
 import {
@@ -20,10 +21,6 @@ import {
   type AddressUse,
 } from './mentions.ts';
 import { isDocOrExample, partlyReadFiles, unreadFiles, unreadTutorials } from './unread-files.ts';
-
-const skippedFiles: Localized = {
-  en: 'Skipped, because these are not known config files: {list}.',
-};
 
 const mostListed = 12;
 

@@ -22,6 +22,8 @@ export interface EtcdFact {
   readonly hasJoined?: true;
   /** For `--etcd-servers`: how many URLs name a host, and whether another one is a loopback address. */
   readonly servers?: { readonly remote: number; readonly hasLocal: boolean };
+  /** Whether every API server gets `members` as its `--etcd-servers`, as with kubeadm's endpoints. */
+  readonly isUsedByAll?: true;
   /** Absent if the file does not show whether etcd runs on the masters. */
   readonly placement?: 'stacked' | 'external';
   /** `undefined`: the file sets a timer, but does not show its value. */
