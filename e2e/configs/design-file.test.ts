@@ -5,8 +5,6 @@ import { expect, it } from 'vitest';
 import { templates } from '../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
 import { readDocument } from '../../src/design/persistence/read-document.ts';
-import { designFileText, rewriteDocument } from '../../src/design/persistence/rewrite-document.ts';
-import { writeDocument } from '../../src/design/persistence/write-document.ts';
 import { arbitraryTopology } from '../../src/testing/generators/arbitrary-topology.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { ansiblePython, describeWith, runProgram } from './tools.ts';
@@ -16,7 +14,7 @@ import json, sys, yaml
 json.dump([yaml.safe_load(text) for text in json.load(sys.stdin)], sys.stdout)
 `;
 
-const dataOf = (design: Topology): unknown => JSON.parse(writeDocument(design));
+const dataOf = (design: Topology): unknown => JSON.parse(designFileText('a.json', design));
 const asNewFile = (design: Topology): string => designFileText('a.yaml', design);
 
 async function readWithPyYaml(texts: readonly string[]): Promise<unknown> {
