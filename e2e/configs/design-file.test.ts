@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { templates } from '../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
 import { readDocument } from '../../src/design/persistence/read-document.ts';
+import { designFileText, rewriteDocument } from '../../src/design/persistence/rewrite-document.ts';
 import { arbitraryTopology } from '../../src/testing/generators/arbitrary-topology.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { ansiblePython, describeWith, runProgram } from './tools.ts';
