@@ -61,7 +61,7 @@ const dialogs: Readonly<Record<DialogId, Way>> = {
     await designer.frontChoice('dns').waitFor();
   },
   library: command('show-library'),
-  'edited-diagram': (designer) => designer.openFiles(editedOldDiagram),
+  'edited-diagram': (designer) => designer.dropFiles(editedOldDiagram),
   variants: async ({ page, designName }) => {
     await designName.click();
     await page.getByRole('button', namedBy('library:compareNamed')).first().click();
