@@ -113,6 +113,7 @@ nodeRegistration: { name: NAME }
         kind: 'etcd',
         at: { file: 'file', line: 5 },
         placement: 'external',
+        isUsedByAll: true,
         members: [
           { names: [], addresses: ['10.0.0.21'] },
           { names: ['etcd-2.example.com'], addresses: [] },
