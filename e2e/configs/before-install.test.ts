@@ -213,24 +213,54 @@ sh ${reaching.folder}/checks/hosts.sh || echo failed
     expect(untrusted).toContain('enter mirrors or an HTTP proxy');
   });
 
-  it('install containerd and Kubernetes in the version of the design', async () => {
+  /** Runs packages.sh on a Debian whose containerd is too old, and where apt would remove `removed`. */
+  function installPackages(removed: readonly string[], afterwards = '') {
     const overlay = path.join(unpacked.folder, '../bare');
     mkdirSync(path.join(overlay, 'etc/apt/sources.list.d'), { recursive: true });
     writeFileSync(path.join(overlay, 'etc/os-release'), 'ID=debian\nVERSION_CODENAME=trixie\n');
     writeFileSync(path.join(overlay, 'etc/fstab'), '/dev/sda2 none swap sw 0 0\n');
-    const { stdout, stderr, status } = await inNetns(
+    for (const [at, name] of ['docker', 'kubernetes'].entries()) {
+      const file = path.join(overlay, `etc/apt/sources.list.d/${name}.list`);
+      writeFileSync(file, `deb http://mirror.example/${at} /\n`);
+    }
+    return inNetns(
       `${operator}
 for name in apt-get apt-mark curl gpg swapoff systemctl; do
   printf '#!/bin/sh\\ncat >/dev/null\\necho "%s $*" >>/run/calls\\n' "$name" >"/run/bin/$name"
 done
+echo '[ "$2" != -s ] || printf "Remv %s [1]\\n" ${removed.join(' ')}' >>/run/bin/apt-get
 printf '#!/bin/sh\\necho "containerd github.com/containerd/containerd 1.7.24~ds1 1.7.24"\\n' >/run/bin/containerd
 printf '#!/bin/sh\\ngrep -qs docker /etc/apt/sources.list.d/docker.list && echo "Candidate: 2.3.1-1" || echo "Candidate: 1.7.24"\\n' >/run/bin/apt-cache
 chmod +x /run/bin/*
-sh -s <${unpacked.folder}/tools/packages.sh
+sh -s <${unpacked.folder}/tools/packages.sh || exit
 cat /run/calls /etc/fstab /etc/apt/sources.list.d/kubernetes.list
+${afterwards}
 `,
       { overlay },
     );
+  }
+
+  it('stop before a newer containerd would remove Docker', async () => {
+    const { stderr, status } = await installPackages(['containerd', 'docker.io']);
+    expect(stderr).toContain('would remove these packages: docker.io.');
+    expect(status).toBe(1);
+  });
+
+  it('keep one copy of each package source that they replace', async () => {
+    const { stdout, status } = await installPackages(
+      ['containerd'],
+      `sh -s <${unpacked.folder}/tools/packages.sh
+echo copies; cat /etc/apt/sources.list.d/*.list.*.bak`,
+    );
+    expect(status).toBe(0);
+    expect(stdout.match(/the old file is \S+\.bak$/gm)).toHaveLength(2);
+    expect(stdout.split('copies\n')[1]).toBe(
+      'deb http://mirror.example/0 /\ndeb http://mirror.example/1 /\n',
+    );
+  });
+
+  it('install containerd and Kubernetes in the version of the design', async () => {
+    const { stdout, stderr, status } = await installPackages(['containerd', 'runc']);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(stdout).toContain('containerd.io\napt-mark hold kubelet kubeadm kubectl\n');
     expect(stdout).toMatch(/install .*kubelet=1\.36\.2-\* kubeadm=1\.36\.2-\* kubectl=1\.36\.2-\*/);

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { configureContainerd } from '../../src/bundle/install-script/containerd.ts';
+import { containerdVariables } from '../../src/bundle/install-script/containerd.ts';
 import { installFunctions } from '../../src/bundle/install-script/install-functions.ts';
 import type { Cluster } from '../../src/design/model/topology.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
@@ -19,9 +19,7 @@ function configureTwice(settings: Partial<Cluster>, before: string, after: strin
   onTestFinished(remove);
   const [at] = hosts;
   if (at === undefined) throw new Error('no host');
-  const lines = configureContainerd(design.cluster, at)
-    .map(({ text }) => text)
-    .join('\n');
+  const lines = [...containerdVariables(design.cluster, at), 'configure_containerd'].join('\n');
   return inNetns(
     `${installFunctions}
 systemctl() { echo "systemctl $*"; }

@@ -17,6 +17,7 @@ import { describeWith } from './tools.ts';
 const haproxy = '/etc/haproxy/haproxy.cfg';
 const keepalived = '/etc/keepalived/keepalived.conf';
 const k3s = '/etc/rancher/k3s/config.yaml';
+const containerd = '/etc/containerd/config.toml';
 const ingress = 'frontend api\n bind *:6443\nfrontend ingress\n bind *:80,[::]:443 ssl # web\n';
 const copy = typedStep('sh tools/copy.sh');
 
@@ -157,6 +158,17 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
     expect(await type([typedStep(`rm ${manifest}`, 'master-2'), copy])).toBe(true);
   });
 
+  it('leaves an etcd alone that Quorate did not set up, if the cluster runs', async () => {
+    const design = designs['external etcd']();
+    design.checks.running = true;
+    const unit = '/etc/systemd/system/etcd.service';
+    const own = { [unit]: '[Service]\nExecStart=/usr/bin/etcd --data-dir /data/etcd\n' };
+    const { type, printed, wrongFiles, isWhole } = hostInUse(design, 'etcd-2', own);
+    expect((await type([copy, copy])) || printed()).toBe(true);
+    expect(isWhole()).toBe(true);
+    expect(wrongFiles().toSorted()).toEqual(['etcd-2/etc/etcd/etcd.env', `etcd-2${unit}`]);
+  });
+
   it('leaves the nodes of a running k3s alone, and gives a new one its files', async () => {
     const design = designs.k3s();
     design.checks.running = true;
@@ -189,6 +201,55 @@ describeWith(['namespaces', 'nginx'], 'copy.sh on a fresh host', () => {
     expect(printed().match(/.* would .*/g)).toEqual([
       'lb-2: /etc/nginx/nginx.conf would lose port 80',
     ]);
+  });
+});
+
+describeWith(['namespaces', 'containerd'], 'a host with a config of containerd', () => {
+  /** Writes the config as kubeadm's guide says, and applies `edit` to it. */
+  const configure = (edit: string) =>
+    typedStep(
+      `containerd config default | sed 's/SystemdCgroup = false/SystemdCgroup = true/; ${edit}' >${containerd}`,
+      'worker-1',
+    );
+  const moveRoot = configure('s|^root = .*|root = "/data/containerd"|');
+
+  it.each([
+    ['only defaults', ''],
+    ['Docker’s switch for CRI', 's/^disabled_plugins = .*/disabled_plugins = ["cri"]/'],
+  ])('gets the copy without a question if the config has %s', async (_, edit) => {
+    const { type, printed, wrongFiles } = unpackConfigFiles(designs['stacked etcd']());
+    expect((await type([configure(edit), copy])) || printed()).toBe(true);
+    expect(wrongFiles()).toEqual([]);
+  });
+
+  it('keeps its own settings until the operator drops them', async () => {
+    const { type, printed, wrongFiles } = unpackConfigFiles(designs['stacked etcd']());
+    const login = typedStep(
+      `printf '[plugins.cri.registry.configs.a.auth]\\n  password = "hunter2"\\n' >>${containerd}`,
+      'worker-1',
+    );
+    const all = wrongFiles();
+    expect(await type([moveRoot, login, copy])).toBe(false);
+    expect(printed()).toContain('sh tools/copy.sh --drop password,root\n');
+    expect(printed()).not.toContain('hunter2');
+    expect(wrongFiles()).toEqual(all);
+    expect(await type([typedStep('sh tools/copy.sh --drop password,root'), copy])).toBe(true);
+  });
+
+  it.each([
+    ['stops before it would replace the config', 'false', true],
+    ['asks nothing about a config that it keeps', 'true', false],
+  ])('install.sh %s', async (_, systemd, asks) => {
+    const design = designs['stacked etcd']();
+    const own = `version = 2\nroot = "/data"\n[plugins."io.containerd.grpc.v1.cri".cni]\nbin_dir = "/opt/cni/bin"
+[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]\nSystemdCgroup = ${systemd}\n`;
+    const { type, printed, isWhole, fileOn } = hostInUse(design, 'worker-1', { [containerd]: own });
+    for (const { path: file, content } of buildDesignBundle(design, 'en').files)
+      if (file.startsWith('hosts/worker-1/')) write(fileOn(`/root/${file.slice(6)}`), content);
+    const install = `unshare --uts sh -c 'hostname worker-1; sh worker-1/install.sh --dry-run'`;
+    await type([typedStep(install, 'worker-1')]);
+    expect(printed().includes('install.sh --drop root\n')).toBe(asks);
+    expect(isWhole()).toBe(true);
   });
 });
 

@@ -64,12 +64,11 @@ describeWith(['namespaces', 'shellcheck'], 'the README’s step for /etc/hosts',
     ['an older address', ['10.9.9.9 master-1']],
     ['an alias in a line with CRLF', ['10.9.9.9 old MASTER-1\r']],
     ['a block under a mistyped marker', ['#BEGIN quorate', '10.9.9.9 master-1', end]],
-  ])('ends with the entry that hides a name, and keeps it: %s', async (_, lines) => {
-    const { stdout, status } = await onMaster(
+  ])('fails with the entry that hides a name, and keeps it: %s', async (_, lines) => {
+    const { stdout } = await onMaster(
       { '/etc/hosts': lines },
-      'step 2>&1 && grep -c 10.9.9.9 /etc/hosts',
+      'step 2>&1 || grep -c 10.9.9.9 /etc/hosts',
     );
-    expect(status).toBe(0);
     expect(stdout).not.toContain('is up to date');
     expect(stdout).toMatch(/\n {2}10\.9\.9\.9 master-1\n1\n$/);
   });

@@ -40,6 +40,8 @@ package() {
     printf 'Package: %s\nVersion: %s\nArchitecture: amd64\nMaintainer: lab <lab@example.com>\nDescription: copy for the lab\n%b' \
         "$1" "$2" "${3:+Depends: $3\n}" >"parts/$1/DEBIAN/control"
     [ -z "${5:-}" ] || printf '#!/bin/sh\nsystemctl daemon-reload\n%s\n' "$5" | install -m 755 /dev/stdin "parts/$1/DEBIAN/postinst"
+    # As in the real packages. copy.sh recognises an unedited config by this list.
+    [ ! -f "parts/$1/etc/containerd/config.toml" ] || echo /etc/containerd/config.toml >"parts/$1/DEBIAN/conffiles"
     dpkg-deb --root-owner-group -Znone -b "parts/$1" "$4/$1_$2.deb"
     rm -r "parts/$1"
 }
@@ -278,7 +280,7 @@ stage() {
 }
 state=''
 for name in addons lists debian layers keys; do stage "$name"; done
-state=$({ echo "$state"; uname -r; cat "$here"/stand-ins/*; } | cksum)
+state=$({ echo "$state"; uname -r; declare -f package; cat "$here"/stand-ins/*; } | cksum)
 for name in settings sources; do stage "$name"; done
 flannel=$(sed -n "s/^const flannelVersion = '\(.*\)';/\1/p" "$here/../../../src/design/site/images.ts")
 state=$({ echo "$state $flannel"; cat "$here"/../tools/{kubernetes,node}/go.mod; } | cksum)

@@ -9,6 +9,7 @@ import {
   kubeVipManifestPath,
   rancherFolder,
 } from '../distribution-configs/rancher.ts';
+import { etcdEnvPath, etcdUnitPath } from '../etcd/etcd.ts';
 import type { BundleFile } from '../exporter.ts';
 import { keepalivedConfPath } from '../load-balancer/keepalived.ts';
 import { hasAuditPolicy } from '../shell/audit-policy.ts';
@@ -19,6 +20,13 @@ const isRancherFile = (path: string): boolean =>
   /^\/(?:etc\/rancher\/|var\/lib\/rancher\/|etc\/default\/(?:k3s|rke2))/.test(path);
 
 const isExported = (file: string): string => `grep -qs '^# Made by Quorate' ${file}`;
+
+/** The exported files have other paths for the data and the keys, so that member would not start again. */
+const leaveOwnEtcd = [
+  `elif [ "$1" = ${etcdEnvPath} ] || [ "$1" = ${etcdUnitPath} ]; then`,
+  `    ! systemctl cat etcd >/dev/null 2>&1 || ${isExported(etcdEnvPath)} ||`,
+  '        echo "Leaves $1 alone, because this host has its own etcd. To change a member, use quorate plan."',
+];
 
 /**
  * Defines `print_check HOST`, which prints a script for that host. The script changes nothing. It
@@ -37,9 +45,9 @@ export function printCheckFunction(
   const isRunning = isRancher && isRunningCluster(topology);
   const unwanted = isRancher && !isRunning ? [kubeVipManifestPath(installer)] : [];
   const ofNodes = isRunning ? paths.filter(isRancherFile) : [];
-  const checked = paths.filter(
-    (path) => canLoseSomething(path) || path === auditPolicyFile || ofNodes.includes(path),
-  );
+  const ofEtcd = isRunningCluster(topology) && paths.includes(etcdEnvPath);
+  const mayStay = [auditPolicyFile, ...ofNodes, ...(ofEtcd ? [etcdEnvPath, etcdUnitPath] : [])];
+  const checked = paths.filter((path) => canLoseSomething(path) || mayStay.includes(path));
   const onHost = [
     'set -eu',
     ...lossFunctions,
@@ -57,6 +65,7 @@ export function printCheckFunction(
             '    echo "Leaves $1 alone, because the cluster is running. To change a node, use quorate plan."',
           ]
         : []),
+      ...(ofEtcd ? leaveOwnEtcd : []),
       'else',
       '    find_losses "$1" "$new"',
       'fi',

@@ -15,7 +15,7 @@ import type { NumberOf } from './placed-steps.ts';
 const texts = localizedTexts({
   title: 'Hosts that are already in use',
   intro:
-    'Step {copy} replaces whole files. It copies nothing while a host would lose a port or a VIP, or while a key of k3s or RKE2 would change. First keep what you need, as described below. If the script then names only what you want to lose, such as a VIP that has moved, repeat the command with the option `--drop` that it prints.',
+    'Step {copy} replaces whole files. It copies nothing while a host would lose a port or a VIP, or while a key of containerd, k3s or RKE2 would change. First keep what you need, as described below. If the script then names only what you want to lose, such as a VIP that has moved, repeat the command with the option `--drop` that it prints.',
   keysTitle: 'Keep your own keys',
   keys: 'Move your own keys from `config.yaml` to a file in {folder} on that host. The copy leaves that folder alone, and its values win. To add to a list and not replace it, end the key with `+`, as in `tls-san+`.',
   sectionsTitle: 'Keep your own sections of a load balancer',
@@ -32,12 +32,12 @@ const texts = localizedTexts({
   others:
     '**If you have your own sections for {programs}, add them to the files in {folders} after each export, before you copy.**',
   ownVip:
-    'Give your own `vrrp_instance` another `virtual_router_id` than the API’s. If it has a password, also give it `version 2`.',
+    'The exported file sets the default VRRP version, so state today’s version in your own `vrrp_instance`. Usually that is `version 2`. If it has the API’s `virtual_router_id`, change the API’s in the design. Otherwise two hosts can hold your VIP while you restart them.',
   newHost:
     'A new load balancer lacks your file in `conf.d`, so set it up before clients can reach that host.',
   containerdTitle: 'Customise containerd',
   containerd:
-    'Every copy replaces {file}. Keep your own settings in {dropIn}, and begin that file with `version = 2`. Registry mirrors belong in `/etc/containerd/certs.d`. To apply a change on a running cluster, repeat step {number} on one host at a time.',
+    'The copy replaces {file}. Move your own settings from there to {dropIn}, and begin that file with `version = 2`. Registry mirrors belong in `/etc/containerd/certs.d`. To apply a change on a running cluster, repeat step {number} on one host at a time.',
 });
 
 export const linkToHostsInUse = (): Message => linkToOperations(texts.title);

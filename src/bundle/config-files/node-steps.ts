@@ -21,7 +21,7 @@ const texts = localizedTexts({
     'If the script finds a missing marker, or another address for {name}, it changes nothing and tells you what to fix.',
   noMarker: 'If the script finds a missing marker, it changes nothing and tells you what to fix.',
   hidden:
-    'If the output ends with a list of entries instead, these entries can hide the new addresses. Remove the outdated ones from `/etc/hosts`, and run the script again.',
+    'If the output ends with a list of entries instead, these entries can hide the new addresses. Remove or correct them in `/etc/hosts`, and run the script again.',
   runtimeTitle: 'Prepare the container runtime',
   runtime:
     'Load the kernel settings, and restart containerd with its new config. The third line checks that containerd will use the systemd cgroup driver, as the kubelet does.',

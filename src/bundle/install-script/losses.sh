@@ -1,6 +1,6 @@
 #!/bin/sh
 # These functions find what a host would lose if a config were replaced: a port, a VIP, or a key of
-# k3s or RKE2. $drop names the losses that the operator accepts, with commas between them.
+# containerd, k3s or RKE2. $drop names the losses that the operator accepts, with commas between them.
 drop='' losses=''
 # is_stock FILE: whether the file is still as its package installed it.
 is_stock() (
@@ -36,6 +36,10 @@ ports_after() {
         }
     }'
 }
+# toml_keys: prints each key with its value, without its table, because containerd 2 renames the tables.
+toml_keys() {
+    tr -d " \t\r\"'" | sed -n 's/#.*//; s/^\([^=[][^=]*\)=/key=\1 /p'
+}
 # provided_by PATH FILE: prints KIND=NAME for all that FILE provides as PATH, and a key's value too.
 provided_by() {
     case $1 in
@@ -59,6 +63,10 @@ provided_by() {
                 /^[^ \t:-][^:]*:/ { at = index($0, ":"); key = substr($0, 1, at - 1); $0 = substr($0, at + 1); values[key] = "" }
                 key != "" { sub(/^[ \t]*- /, ""); gsub(/,/, " "); for (at = 1; at <= NF; at++) values[key] = values[key] " " $at }
                 END { for (key in values) print "key=" key values[key] }'
+            ;;
+        */containerd/config.toml)
+            # Docker turns off the plugin that the kubelet needs, so that key must go.
+            is_stock "$2" || toml_keys <"$2" | grep -vxF -e 'key=disabled_plugins [cri]' -e "$(containerd config default 2>/dev/null | toml_keys)"
             ;;
     esac
 }

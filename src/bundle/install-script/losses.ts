@@ -12,6 +12,6 @@ export const lossFunctions: readonly string[] = linesAfterShebang(sources['./los
 
 /** Whether `find_losses` understands the file at `path` on a host. */
 export const canLoseSomething = (path: string): boolean =>
-  /^\/etc\/(?:haproxy\/haproxy\.cfg|nginx\/nginx\.conf|keepalived\/keepalived\.conf|rancher\/\w+\/config\.yaml)$|\/kube-vip\.yaml$/.test(
+  /^\/etc\/(?:haproxy\/haproxy\.cfg|nginx\/nginx\.conf|keepalived\/keepalived\.conf|containerd\/config\.toml|rancher\/\w+\/config\.yaml)$|\/kube-vip\.yaml$/.test(
     path,
   );

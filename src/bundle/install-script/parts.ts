@@ -1,6 +1,7 @@
 import { defineFunction, shellComments } from '../../format/shell.ts';
 import { firewallFolder } from '../network/firewall.ts';
 import { hostNeeds } from '../checks/host-requirements.ts';
+import { containerdConfigPath } from '../kubernetes/containerd.ts';
 import { lossFunctions } from './losses.ts';
 import { replacedFilesFolder } from '../shell/remote.ts';
 
@@ -40,9 +41,13 @@ const checkHost = defineFunction('check_host', [
 
 const refuseLosses = defineFunction('refuse_losses PATH...', [
   '[ "$only_check" = no ] || return 0',
-  'for path; do find_losses "$path" ".$path" >&2; done',
+  'for path; do',
+  '    # configure_containerd keeps the config of a node that runs, and one that has all settings.',
+  `    if [ "$path" = ${containerdConfigPath} ] && { [ -e /etc/kubernetes/kubelet.conf ] || has_settings; }; then continue; fi`,
+  '    find_losses "$path" ".$path" >&2',
+  'done',
   '[ -n "$losses" ] || return 0',
-  'say "nothing was changed. To keep these, add them to the files in this folder, or see the manual on load balancers that serve an ingress" >&2',
+  'say "nothing was changed. To keep these, add them to the files in this folder, or see the manual on containerd and on load balancers that serve an ingress" >&2',
   'die "if you want to lose them all, run this on $host: sh $PWD/install.sh --drop ${drop:+$drop,}$losses"',
 ]);
 
