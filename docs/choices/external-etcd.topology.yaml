@@ -27,6 +27,7 @@ failureDomains:
   - id: zone-3
     kind: zone
     name: north
+    ownLines: true
 hosts:
   - id: host-1
     name: lb-1

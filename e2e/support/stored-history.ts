@@ -15,3 +15,21 @@ export async function storedHistory(): Promise<{ name: string; redoSteps: number
   database.close();
   return row && { name: row.topology.metadata.name, redoSteps: row.future.length };
 }
+
+/** Runs in the page: stores an empty history under the design's bare ID, as a tab of 0.13 does. */
+export function storeStepsAsEarlierTab(): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const opening = indexedDB.open('quorate-history');
+    opening.onsuccess = () => {
+      const transaction = opening.result.transaction('steps', 'readwrite');
+      const store = transaction.objectStore('steps');
+      const reading: IDBRequest<{ designId: string }[]> = store.getAll();
+      reading.onsuccess = () => {
+        for (const row of reading.result)
+          store.put({ ...row, designId: row.designId.split(' ')[0], past: [], future: [] });
+      };
+      transaction.oncomplete = () => resolve(opening.result.close());
+      transaction.onerror = () => reject(transaction.error ?? new Error('not stored'));
+    };
+  });
+}

@@ -35,6 +35,9 @@ test('the verdict leads from a list of hosts to a sound design, and to a slide',
   await answer(/^Same VLAN$/);
   await expect(verdict.sentence).toContainText('share a subnet');
   await answer('Yes, 10.20.0.0/22');
+  await expect(verdict.sentence).toHaveText(/zone, if WITNESS has a line to each of FRA-1/);
+  await answer(/^Answer/);
+  await page.getByRole('menuitem', { name: 'It reaches each' }).click();
   await expect(verdict.sentence).toHaveText('Survives any one host or zone');
   for (const zone of ['FRA-1', 'WITNESS']) {
     expect(await canvas.shows(canvas.shape('zone', zone)), zone).toBe(true);

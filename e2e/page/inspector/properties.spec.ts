@@ -121,6 +121,10 @@ test('properties of the design: name, profile, networks', async ({ unopened: des
   await pods.press('Enter');
   await expect(pods).toHaveAccessibleDescription(/10\.300\.0\.0\/16 is not a network/);
   await pods.press('Escape');
+  await pods.pressSequentially('10.50.0.0/16, 10.60.0.0/16');
+  await pods.press('Enter');
+  await expect(pods).toHaveAccessibleDescription(/at most one IPv4 network/);
+  await pods.press('Escape');
   await pods.pressSequentially('10.96.0.0/12');
   await designer.openPanel('hosts');
   await inspector.enter(

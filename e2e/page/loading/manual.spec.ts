@@ -97,9 +97,10 @@ test('Menu, Glossary and the search open the manual in the language and theme of
   await tab.getByRole('navigation').getByRole('link', { name: '为团队部署 Quorate' }).click();
   await tab.getByRole('link', { name: 'English' }).click();
   await expect(tab.locator('[aria-current=page]')).toHaveText('Host Quorate for your team');
-  // This file is not part of the site.
-  await expect(tab.getByText('nginx-subfolder.conf')).toBeVisible();
-  await expect(tab.getByRole('link', { name: 'nginx-subfolder.conf' })).toHaveCount(0);
+  await expect(tab.getByRole('link', { name: 'nginx-subfolder.conf' })).toBeVisible();
+  // The page “Performance” is not part of the site.
+  await expect(tab.getByText('Performance has the measured times')).toBeVisible();
+  await expect(tab.getByRole('link', { name: 'Performance' })).toHaveCount(0);
   await tab.getByRole('link', { name: 'Open the designer' }).click();
   await expect(tab).toHaveURL(baseURL ?? '');
 });

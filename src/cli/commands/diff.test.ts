@@ -1,5 +1,6 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import type { Topology } from '../../design/model/topology.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
@@ -107,4 +108,25 @@ it('fails for an export with an edited or missing file that no setting shows', a
   expect(status).toBe(1);
   expect(out).toMatch(/k8s-ha-master\.nft.*90-k8s\.conf.* edited or removed/);
   expect(out).not.toContain('No differences');
+});
+
+it('fails for an export with an edited inventory, but not for a reformatted README', async () => {
+  await runCli('export stacked-3-zones -o edited');
+  writeFileSync('edited/OPERATIONS.md', '# Ours\n');
+  expect((await runCli('diff stacked-3-zones edited')).status).toBe(0);
+  writeFileSync('edited/inventory.yaml', 'all: {}\n');
+  expect(await runCli('diff stacked-3-zones edited')).toMatchObject({
+    status: 1,
+    out: expect.stringContaining('inventory.yaml was edited or removed'),
+  });
+});
+
+it('does not call a master replaced if only its ID differs', async () => {
+  await runCli('new --template stacked-3-zones -o ids.json');
+  const text = readFileSync('ids.json', 'utf8');
+  const { id } = (JSON.parse(text) as Topology).components[0]!;
+  const references = new RegExp(`(?<!"name": )"${id}"`, 'g');
+  writeFileSync('other-ids.json', text.replaceAll(references, '"other-1"'));
+  expect(readFileSync('other-ids.json', 'utf8')).not.toBe(text);
+  expect((await runCli('diff ids.json other-ids.json')).status).toBe(0);
 });

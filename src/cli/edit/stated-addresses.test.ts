@@ -105,3 +105,10 @@ it.each([
     }
   },
 );
+
+it('does not call the API down because two workers have one address', async () => {
+  const [first, second] = ['w8', 'w9'].map((name) => `--put "${name} worker 10.0.0.88"`);
+  const { out } = await runCli(`edit stacked ${first} ${second} -o twice.json`);
+  expect(out).toContain('have the same address');
+  expect(out).not.toContain('The API is down');
+});

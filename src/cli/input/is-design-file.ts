@@ -8,8 +8,9 @@ export function mayBeDesignName(name: string): boolean {
 
 /**
  * Whether a file in a folder is a design: it has Quorate's `apiVersion`, or a name such as
- * `prod.topology.yaml`. A damaged file that names the `apiVersion` counts too, so that it is
- * reported instead of skipped.
+ * `prod.topology.yaml`. A damaged design counts too, so that it is reported instead of skipped.
+ * If its `apiVersion` is mistyped, `kind` and `hosts` identify it. `kind` alone would not,
+ * because Kueue has a Topology too.
  */
 export async function isDesignFile(
   name: string,
@@ -22,10 +23,13 @@ export async function isDesignFile(
   if (bytes === undefined) return true;
   const content = readText(bytes, name);
   const text = content.ok ? content.text : new TextDecoder().decode(bytes);
-  if (!/apiVersion["']?\s*:\s*["']?quorate\//.test(text)) return false;
+  const hasVersion = /apiVersion["']?\s*:\s*["']?quorate\//.test(text);
+  if (!hasVersion && !/kind["']?\s*:\s*["']?Topology\b/.test(text)) return false;
   // Parses the file, because a report or a ConfigMap can have a design inside.
   const { parseJsonOrYamlText } = await import('../../design/persistence/decode-text.ts');
   const decoded = parseJsonOrYamlText(text, name);
-  if (!decoded.ok) return true;
-  return isRecord(decoded.value) && String(decoded.value['apiVersion']).startsWith('quorate/');
+  if (!decoded.ok) return hasVersion;
+  if (!isRecord(decoded.value)) return false;
+  const { apiVersion, kind, hosts } = decoded.value;
+  return String(apiVersion).startsWith('quorate/') || (kind === 'Topology' && Array.isArray(hosts));
 }

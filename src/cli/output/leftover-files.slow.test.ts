@@ -105,6 +105,22 @@ it('removes the files of an earlier plan, unless that plan has begun', async () 
   expect(err).toMatch(/Left from an earlier .*change\.sh/);
 });
 
+it('does not replace a plan of another version once it has begun', async () => {
+  const plan = 'plan stacked-3-zones unmonitored.json -o under-way';
+  await runCli('edit stacked-3-zones --set cluster.auditLog=true -o unmonitored.json');
+  await runCli(plan);
+  write('under-way/private/progress', '1 1 passed\n');
+  expect((await runCli(plan)).err).toContain('Wrote');
+  const script = fs.readFileSync('under-way/change.sh', 'utf8');
+  const earlier = script.replace(/Quorate \d+\.\d+\.\d+/, 'Quorate 0.13.0');
+  write('under-way/change.sh', earlier);
+  expect(await runCli(plan)).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('Finish that plan with its change.sh'),
+  });
+  expect(fs.readFileSync('under-way/change.sh', 'utf8')).toBe(earlier);
+});
+
 it('keeps an export in whose folder a plan is written', async () => {
   await runCli('export stacked-3-zones -o both');
   const before = filesIn('both');

@@ -53,18 +53,21 @@ export function isWrittenForItsDesign(
 }
 
 /** Whether this version of Quorate wrote the export. Another can write other configs for a design. */
-export function isFromThisVersion({ header = '' }: ExistingExport): boolean {
-  return header.includes(`Quorate ${toolVersion} `);
+export function isFromThisVersion({ header = '' }: Pick<ExistingExport, 'header'>): boolean {
+  return /Quorate (\d+\.\d+\.\d+)/.exec(header)?.[1] === toolVersion;
 }
 
-/** The files in `hosts/` of the export in `folder` that are edited or missing. */
-export async function changedHostFiles(
+/** Documents, which a formatter may rewrite, and the files that have their own rules. */
+const mayDiffer = /^docs\/|\.md$|^topology\.json$|\.gitignore$/;
+
+/** The configs, scripts and inventories of the export in `folder` that are edited or missing. */
+export async function changedExportFiles(
   folder: string,
   { checksums }: ExistingExport,
 ): Promise<string[]> {
   const changed: string[] = [];
   for (const [path, checksum] of checksums) {
-    if (!path.startsWith('hosts/')) continue;
+    if (mayDiffer.test(path)) continue;
     const text = await readFile(join(folder, path), 'utf8').catch(() => '');
     if (checksumOfText(text) !== checksum) changed.push(path);
   }

@@ -15,15 +15,18 @@ interface Vip {
   readonly prefixLength?: number | undefined;
 }
 
-/** The prefix length that the user gave: that of `vip`, or else of its smallest host subnet. */
-function statedPrefixLength(design: Topology, vip: Vip): number | undefined {
+/**
+ * The prefix length that the user gave: that of `vip` or of its smallest host subnet, whichever is
+ * longer. With a shorter one, the holder would look for neighbouring subnets on its own link.
+ */
+export function statedPrefixLength(design: Topology, vip: Vip): number | undefined {
   const own = vip.prefixLength;
-  if (own !== undefined && own <= addressBits(ipFamily(vip.address))) return own;
   const lengths = design.network.hostSubnets.flatMap(({ cidr }) =>
     cidrContains(cidr, vip.address) && !isExample(design, cidr)
       ? (parseCidr(cidr)?.prefixLength ?? [])
       : [],
   );
+  if (own !== undefined && own <= addressBits(ipFamily(vip.address))) lengths.push(own);
   return lengths.length > 0 ? Math.max(...lengths) : undefined;
 }
 

@@ -49,6 +49,10 @@ const placed = fc
     if (front === 'vip') design.loadBalancers(2, place).vip('10.0.0.100');
     else if (front === 'kube-vip') design.kubeVip('10.0.0.100');
     else design.nodeProxy();
+    // The question about a third site's line is not one about the location of a host.
+    design.with(({ failureDomains }) => {
+      for (const each of failureDomains) if (each.kind === 'zone') each.ownLines = true;
+    });
     if (subnet === 'shared') return design.oneSegment().build();
     return design
       .with(({ hosts, network }) => {

@@ -5,6 +5,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { twoRoomsAndOffice } from '../../testing/designs/two-rooms.ts';
+import { topology } from '../../testing/topology-builder.ts';
 import { describeCost } from '../advice/cost.ts';
 import { unknownLines } from '../unknown/line-question.ts';
 import { questionOf } from '../unknown/questions.ts';
@@ -33,6 +34,13 @@ it('asks for the line of a third site, and fails with the room in which it ends'
     [],
   ]);
   expect(fatalLosses(answered(design, 'b'))).toEqual(['b']);
+});
+
+it.each([0, 1])('asks for the line of a witness’s site beside %i workers', (count) => {
+  const rooms = { in: ['zone-a', 'zone-b'] };
+  const design = topology().zones(3).controlPlanes(2, rooms).externalEtcd(3).workers(count, rooms);
+  design.loadBalancers(2, rooms).vip('10.0.0.100').oneSegment();
+  expect(openFacts(design.build())).toEqual(['line']);
 });
 
 it('asks no template and no cloud design for a line', () => {

@@ -23,6 +23,7 @@ const cases: Readonly<Record<string, TopologyBuilder>> = {
   registry: validDesign().cluster({ imageRegistry: 'registry.bank.example/k8s:1' }),
   podNetwork: validDesign().cluster({ podNetwork: 'weave' }),
   name: validDesign().cluster({ endpoint: 'https://api.bank.example:6443' }),
+  domain: validDesign().cluster({ dnsDomain: 'corp..local' }),
   address: topology().stacked(3).nodeProxy().cluster({ endpoint: '10.0.0.11' }),
   balancer: topology()
     .stacked(3)
@@ -32,6 +33,9 @@ const cases: Readonly<Record<string, TopologyBuilder>> = {
   character: validDesign().cluster({ schedulerOptions: [{ name: 'v', value: '\u0007' }] }),
   interface: validDesign().with(({ hosts }) => Object.assign(hosts[3]!, { interface: 'eth 0' })),
   prefix: validDesign({}, { prefixLength: 33 }),
+  widePrefix: validDesign({}, { prefixLength: 24 }).with(({ network }) => {
+    network.hostSubnets = [{ cidr: '10.0.0.0/25', stretched: false }];
+  }),
   advert: validDesign({}, { vrrpVersion: 2, advertInterval: 0.5 }),
   user: validDesign({}, { checkUser: 'Ops Team' }),
   noVip: validDesign({ bindTo: 'vip' }, { members: ['lb1'] }),
