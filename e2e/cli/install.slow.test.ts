@@ -46,7 +46,7 @@ it('works where it is installed from its archive, outside of its checkout', asyn
     recursive: true,
     withFileTypes: true,
   }).filter((entry) => entry.isFile());
-  expect(files.length).toBeLessThan(900);
+  expect(files.length).toBeLessThan(950);
   expect(files.map(({ name }) => name)).toEqual(
     expect.arrayContaining(['Arimo-LICENSE.txt', 'DejaVu-LICENSE.txt']),
   );

@@ -91,3 +91,8 @@ describe('the manual still has', () => {
     expect(indexSections(sectionsIn(language))(heading)[0]?.heading).toBe(heading);
   });
 });
+
+it('has the configs for hosting, because the zip of the page comes without the repository', () => {
+  expect(files.get('manual/hosting.html')).toContain('href="deploy/nginx.conf"');
+  expect(files.has('manual/deploy/nginx.conf')).toBe(true);
+});
