@@ -1,6 +1,6 @@
 /** PyYAML, with which Ansible and many scripts read YAML, gets the same data from a design as from its JSON. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { templates } from '../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
@@ -44,7 +44,7 @@ describeWith(['ansible-inventory'], 'PyYAML', () => {
   });
 
   it('reads templates and generated designs', async () => {
-    const generated = fc.sample(arbitraryTopology(), { seed: 1, numRuns: 40 });
+    const generated = await fc.sample(arbitraryTopology(), { seed: 1, numRuns: 40 });
     const designs = [...templates.map(({ build }) => build()), ...generated];
     expect(await readWithPyYaml(designs.map(asNewFile))).toEqual(designs.map(dataOf));
   });

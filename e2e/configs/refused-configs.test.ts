@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { templateById } from '../../src/design/model/templates/registry.ts';
 import { haproxyReader } from '../../src/import/configs/load-balancer/haproxy.ts';
@@ -144,7 +144,7 @@ for (const { name, reader, texts, check } of programs) {
     it('is accepted by the program if Quorate takes it as certain', async () => {
       const reached = countCases(30);
       await fc.assert(
-        fc.asyncProperty(mutantsOf(texts), async (text) => {
+        fc.property(mutantsOf(texts), async (text) => {
           fc.pre(isCertain(text));
           reached(text);
           expect(await refusalOf(text)).toBe('');

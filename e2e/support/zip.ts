@@ -19,7 +19,7 @@ export function readZip(bytes: Buffer): ReadonlyMap<string, ZipEntry> {
 
 /** Paths and permissions, read as described in APPNOTE.TXT 4.3.12. */
 function* centralDirectory(bytes: Buffer): Generator<[path: string, mode: number]> {
-  const end = bytes.lastIndexOf('PK\x05\x06', undefined, 'latin1');
+  const end = bytes.lastIndexOf('PK\x05\x06', 'latin1');
   const count = bytes.readUInt16LE(end + 10);
   let at = bytes.readUInt32LE(end + 16);
   for (let n = 0; n < count; n += 1) {

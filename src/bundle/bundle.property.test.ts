@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toolVersion } from '../design/model/version.ts';
 import { parseAllDocuments } from 'yaml';
@@ -156,8 +156,8 @@ function isExpectedLine(file: BundleFile, line: string): boolean {
 }
 
 describe('a bundle of any topology', () => {
-  it('is written completely, without an error in any exporter', () => {
-    fc.assert(
+  it('is written completely, without an error in any exporter', async () => {
+    await fc.assert(
       fc.property(bundles, ({ bundle }) => {
         const failures = bundle.notes.filter(({ message }) => message.text === exporterFailed);
         expect(failures).toEqual([]);
@@ -165,16 +165,16 @@ describe('a bundle of any topology', () => {
     );
   });
 
-  it('is identical the second time', () => {
-    fc.assert(
+  it('is identical the second time', async () => {
+    await fc.assert(
       fc.property(bundles, ({ topology: document, language, bundle }) => {
         expect(buildBundle(structuredClone(document), { language })).toEqual(bundle);
       }),
     );
   });
 
-  it('contains each path once, and none outside of its folder', () => {
-    fc.assert(
+  it('contains each path once, and none outside of its folder', async () => {
+    await fc.assert(
       fc.property(bundles, ({ bundle }) => {
         const paths = bundle.files.map(({ path }) => path);
         expect(paths).toEqual(paths.toSorted((a, b) => (a < b ? -1 : 1)));
@@ -188,8 +188,8 @@ describe('a bundle of any topology', () => {
     );
   });
 
-  it('contains files with LF, a final newline, valid permissions and a header', () => {
-    fc.assert(
+  it('contains files with LF, a final newline, valid permissions and a header', async () => {
+    await fc.assert(
       fc.property(bundles, ({ bundle }) => {
         const unlike = bundle.files.filter(({ path, content, mode, syntax }) => {
           const isScript = /^on$|\.sh$/.test(path) && !path.includes('profile.d');
@@ -212,9 +212,9 @@ describe('a bundle of any topology', () => {
     );
   });
 
-  it('does not let user text start a new line', () => {
+  it('does not let user text start a new line', async () => {
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(bundles, ({ bundle }) => {
         for (const file of bundle.files) {
           const comment = file.syntax === 'keepalived' ? '!' : '#';
@@ -226,9 +226,9 @@ describe('a bundle of any topology', () => {
     );
   });
 
-  it('contains YAML that reads back with the same settings', () => {
+  it('contains YAML that reads back with the same settings', async () => {
     const reached = countCases(3);
-    fc.assert(
+    await fc.assert(
       fc.property(bundles, ({ bundle, topology: document }) => {
         for (const { path, content } of bundle.files) {
           if (!/\.ya?ml$/.test(path)) continue;
@@ -253,9 +253,9 @@ describe('a bundle of any topology', () => {
     );
   });
 
-  it('contains scripts with valid sh syntax', () => {
+  it('contains scripts with valid sh syntax', async () => {
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(bundles, ({ bundle }) => {
         for (const { path, content } of bundle.files) {
           if (!/^on$|\.sh$/.test(path)) continue;
@@ -267,9 +267,9 @@ describe('a bundle of any topology', () => {
     );
   });
 
-  it('has complete notes in both languages', () => {
+  it('has complete notes in both languages', async () => {
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(bundles, ({ bundle }) => {
         for (const { message } of bundle.notes) {
           reached(bundle);
@@ -287,9 +287,9 @@ describe('a bundle of any topology', () => {
   });
 });
 
-it('writes inventories without an error, in valid YAML and without a line from user text', () => {
+it('writes inventories without an error, in valid YAML and without a line from user text', async () => {
   const reached = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(bundlesWithInventory, ({ bundle }) => {
       expect(bundle.notes.filter(({ message }) => message.text === exporterFailed)).toEqual([]);
       for (const file of bundle.files.filter(({ path }) => path.startsWith('tools/kube'))) {

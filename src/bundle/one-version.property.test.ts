@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { usualKubernetesVersion } from '../design/model/releases/installers.ts';
 import { installerIds } from '../design/model/schema/cluster.ts';
@@ -11,7 +11,7 @@ import { buildDesignBundle } from './design-bundle.ts';
 const release =
   /(?:kubernetes[_-]?version|kube_version|K8S_VER|kube-apiserver(?=:))\W{1,5}v?(1\.\d+\.\d+)/gi;
 
-it.each(installerIds)('a bundle for %s has one Kubernetes version', (installer) => {
+it.each(installerIds)('a bundle for %s has one Kubernetes version', async (installer) => {
   const bases = fc.constantFrom(
     topology().stacked(3).kubeVip('10.0.0.100').build(),
     topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build(),
@@ -40,5 +40,5 @@ it.each(installerIds)('a bundle for %s has one Kubernetes version', (installer) 
       expect(shortHashOfDesignText(saved)).toBe(hash);
     },
   );
-  fc.assert(hasOneVersion, { numRuns: 6 });
+  await fc.assert(hasOneVersion, { numRuns: 6 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryDesign, arbitrarySoundDesign } from '../testing/generators/arbitrary-design.ts';
 import { arbitraryTopology } from '../testing/generators/arbitrary-topology.ts';
@@ -21,9 +21,9 @@ const anyDesign = fc.oneof(
 const finalDesign = ({ steps }: ChangePlan): Topology | undefined => steps.at(-1)?.topology;
 
 describe('planChange', () => {
-  it('reaches the target design through valid designs', () => {
+  it('reaches the target design through valid designs', async () => {
     let planned = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyDesign, anyDesign, (from, to) => {
         const plan = planChange(from, to);
         planned += plan.steps.length > 0 ? 1 : 0;
@@ -38,9 +38,9 @@ describe('planChange', () => {
     expect(planned).toBeGreaterThan(0);
   });
 
-  it('keeps the quorum and the redundancy of both designs, or warns', () => {
+  it('keeps the quorum and the redundancy of both designs, or warns', async () => {
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrarySoundDesign, arbitrarySoundDesign, (from, to) => {
         const { start, steps } = planChange(from, to);
         const least = Math.min(start.spareMembers, steps.at(-1)?.after.spareMembers ?? 0);
@@ -58,8 +58,8 @@ describe('planChange', () => {
     );
   });
 
-  it('keeps the remaining quorum after a lost host, which is removed first', () => {
-    fc.assert(
+  it('keeps the remaining quorum after a lost host, which is removed first', async () => {
+    await fc.assert(
       fc.property(arbitrarySoundDesign, arbitrarySoundDesign, fc.nat(), (from, to, at) => {
         const dead = from.hosts[at % from.hosts.length]?.id ?? '';
         const { start, steps } = planChange(from, to, { dead: [dead] });
@@ -71,9 +71,9 @@ describe('planChange', () => {
     );
   });
 
-  it('shows the state after each step', () => {
+  it('shows the state after each step', async () => {
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrarySoundDesign, arbitrarySoundDesign, (from, to) => {
         for (const { after, topology } of planChange(from, to).steps) {
           reached(from);
@@ -85,8 +85,8 @@ describe('planChange', () => {
     );
   });
 
-  it('handles any two designs', () => {
-    fc.assert(
+  it('handles any two designs', async () => {
+    await fc.assert(
       fc.property(arbitraryTopology(), arbitraryTopology(), (from, to) => {
         for (const [a, b] of [
           [from, to],
@@ -101,8 +101,8 @@ describe('planChange', () => {
     );
   });
 
-  it('is the same for the same designs, and empty for equal ones', () => {
-    fc.assert(
+  it('is the same for the same designs, and empty for equal ones', async () => {
+    await fc.assert(
       fc.property(anyDesign, anyDesign, (from, to) => {
         expect(JSON.stringify(planChange(structuredClone(from), to))).toBe(
           JSON.stringify(planChange(from, structuredClone(to))),

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { withDesignNotes } from '../design/model/notes.ts';
@@ -55,33 +55,28 @@ const choices = [
 
 it('shows no address in any text of an output without addresses', async () => {
   await fc.assert(
-    fc.asyncProperty(
-      arbitrarySoundDesign,
-      address,
-      fc.boolean(),
-      async (plain, typed, isMistyped) => {
-        const design = withAddressInTexts(plain, typed, isMistyped);
-        writeFileSync('design.json', writeDocument(design));
-        const render = async (choice: string): Promise<string> => {
-          const { out, err } = await runCli(`render design.json --no-addresses ${choice}`);
-          expect(out, `${choice}: ${err}`).not.toBe('');
-          return out;
-        };
-        const panel = { language: 'zh', components: false, addresses: 'none' } as const;
-        const outputs = viewIds.map(
-          (view) => drawViewWithPanelOptions(indexTopology(design), view, panel).text,
-        );
-        for (const choice of choices) outputs.push(await render(`${choice} --no-design`));
-        for (const format of ['csv', 'markdown'])
-          outputs.push(await render(`--view connections --format ${format}`));
-        const stored = design.hosts.flatMap(({ addresses }) => addresses);
-        const leaks = outputs
-          .flatMap((text) => text.split('\n'))
-          .filter((line) => typedAddress.test(line) || stored.some((each) => line.includes(each)));
-        expect(leaks).toEqual([]);
-        expect(await render('--view canvas --no-design')).toContain(kept);
-      },
-    ),
+    fc.property(arbitrarySoundDesign, address, fc.boolean(), async (plain, typed, isMistyped) => {
+      const design = withAddressInTexts(plain, typed, isMistyped);
+      writeFileSync('design.json', writeDocument(design));
+      const render = async (choice: string): Promise<string> => {
+        const { out, err } = await runCli(`render design.json --no-addresses ${choice}`);
+        expect(out, `${choice}: ${err}`).not.toBe('');
+        return out;
+      };
+      const panel = { language: 'zh', components: false, addresses: 'none' } as const;
+      const outputs = viewIds.map(
+        (view) => drawViewWithPanelOptions(indexTopology(design), view, panel).text,
+      );
+      for (const choice of choices) outputs.push(await render(`${choice} --no-design`));
+      for (const format of ['csv', 'markdown'])
+        outputs.push(await render(`--view connections --format ${format}`));
+      const stored = design.hosts.flatMap(({ addresses }) => addresses);
+      const leaks = outputs
+        .flatMap((text) => text.split('\n'))
+        .filter((line) => typedAddress.test(line) || stored.some((each) => line.includes(each)));
+      expect(leaks).toEqual([]);
+      expect(await render('--view canvas --no-design')).toContain(kept);
+    }),
     { numRuns: 12, endOnFailure: true },
   );
 });

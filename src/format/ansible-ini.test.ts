@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { printAnsibleIni } from './ansible-ini.ts';
@@ -48,9 +48,9 @@ describe('printAnsibleIni', () => {
       sections: [{ group: 'all', variables: [{ name: 'X', value, comment }] }],
     });
 
-  it('prints a plain word unchanged, whatever the comment', () => {
+  it('prints a plain word unchanged, whatever the comment', async () => {
     const plain = fc.stringMatching(/^[A-Za-z0-9._:/,-]*$/);
-    fc.assert(
+    await fc.assert(
       fc.property(plain, awkwardText(), (value, comment) => {
         const lines = withValue(value, comment)
           .split('\n')
@@ -60,9 +60,9 @@ describe('printAnsibleIni', () => {
     );
   });
 
-  it('refuses any other value', () => {
+  it('refuses any other value', async () => {
     const other = awkwardText().filter((value) => !/^[A-Za-z0-9._:/,-]*$/.test(value));
-    fc.assert(
+    await fc.assert(
       fc.property(other, (value) => {
         expect(() => withValue(value)).toThrow(UnprintableError);
       }),

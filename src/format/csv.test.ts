@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { printCsv } from './csv.ts';
@@ -53,8 +53,8 @@ describe('printCsv', () => {
     },
   );
 
-  it('can be read back, for any text', () => {
-    fc.assert(
+  it('can be read back, for any text', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(awkwardText(), awkwardText())), (rows) => {
         const [, ...back] = readCsv(printCsv(['a', 'b'], rows));
         rows.forEach((cells, i) => {

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { printEnvFile } from './env-file.ts';
@@ -47,11 +47,11 @@ describe('printEnvFile', () => {
     );
   });
 
-  it('is read the same by sh and systemd, for any values and comments', () => {
+  it('is read the same by sh and systemd, for any values and comments', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'env-file-'));
     try {
       const file = join(folder, 'x.env');
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.array(awkwardText(), { minLength: 1, maxLength: 5 }),
           awkwardText(),

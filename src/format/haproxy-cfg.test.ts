@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { resultOrRefusal } from '../testing/outputs/refusal.ts';
@@ -72,8 +72,8 @@ describe('printHaproxyCfg', () => {
     );
   });
 
-  it('keeps any argument as one word, or refuses control characters', () => {
-    fc.assert(
+  it('keeps any argument as one word, or refuses control characters', async () => {
+    await fc.assert(
       fc.property(awkwardText(), awkwardText(), (argument, comment) => {
         const print = (): string =>
           printHaproxyCfg({

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { HclExpression, printHcl, type HclValue } from './hcl.ts';
@@ -91,8 +91,8 @@ describe('printHcl', () => {
     expect(() => printValue(new Map([[name, 1]]))).toThrow(UnprintableError);
   });
 
-  it('keeps any text as text, and comments as comments', () => {
-    fc.assert(
+  it('keeps any text as text, and comments as comments', async () => {
+    await fc.assert(
       fc.property(awkwardText().filter(isPrintable), awkwardText(), (text, comment) => {
         const printed = printHcl(
           [comment],

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { resultOrRefusal } from '../testing/outputs/refusal.ts';
@@ -70,10 +70,10 @@ describe('printKeepalivedConf', () => {
     );
   });
 
-  it('keeps any argument that keepalived supports, and refuses others', () => {
+  it('keeps any argument that keepalived supports, and refuses others', async () => {
     let held = 0;
     const short = awkwardText().filter((text) => utf8Length(text) < 900);
-    fc.assert(
+    await fc.assert(
       fc.property(short, awkwardText(), (argument, comment) => {
         const print = (): string =>
           printKeepalivedConf({

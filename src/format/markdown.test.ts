@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { marked, type Token, type Tokens } from 'marked';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
@@ -47,8 +47,8 @@ describe('markdownText', () => {
     expect(markdownText('99.99 %')).toBe('99.99 %');
   });
 
-  it('is shown unchanged in paragraphs, headings, lists and tables', () => {
-    fc.assert(
+  it('is shown unchanged in paragraphs, headings, lists and tables', async () => {
+    await fc.assert(
       fc.property(awkwardText(), (text) => {
         const plain = plainText(text);
         fc.pre(plain !== '');
@@ -87,8 +87,8 @@ describe('markdownText', () => {
 });
 
 describe('markdownCode', () => {
-  it('supports any text, in a line and in a table', () => {
-    fc.assert(
+  it('supports any text, in a line and in a table', async () => {
+    await fc.assert(
       fc.property(awkwardText(), (text) => {
         const plain = plainText(text) || ' ';
         const [paragraph] = lex(`x ${markdownCode(text)} y`) as Tokens.Paragraph[];
@@ -119,8 +119,8 @@ describe('markdownCode', () => {
 });
 
 describe('markdownFence', () => {
-  it('ends only at its own fence', () => {
-    fc.assert(
+  it('ends only at its own fence', async () => {
+    await fc.assert(
       fc.property(fc.array(awkwardText(), { maxLength: 5 }), (parts) => {
         const content = [...parts, '```', '~~~'].map((part) => plainText(part)).join('\n');
         const tokens = lex(
@@ -150,8 +150,8 @@ describe('markdownLink', () => {
     expect(markdownLink('x', '//evil.example')).toBe('x');
   });
 
-  it('gives one link or plain text, for any label and target', () => {
-    fc.assert(
+  it('gives one link or plain text, for any label and target', async () => {
+    await fc.assert(
       fc.property(awkwardText(), awkwardText(), (label, target) => {
         const [paragraph, ...rest] = lex(`x${markdownLink(label, target)}`) as Tokens.Paragraph[];
         expect(rest).toEqual([]);

@@ -18,17 +18,15 @@ export function markdownText(text: string): string {
 }
 
 function escapeText(plain: string): string {
-  return (
-    plain
-      .replaceAll('&', '&amp;')
-      .replaceAll('<', '&lt;')
-      .replaceAll('>', '&gt;')
-      .replace(/[\\`*_[\]~|$^#]/g, '\\$&')
-      // Escapes URLs and email addresses, which GFM would otherwise turn into links.
-      .replaceAll('://', '\\://')
-      .replace(/(www)\./gi, '$1\\.')
-      .replaceAll('@', '\\@')
-  );
+  return plain
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;')
+    .replace(/[\\`*_[\]~|$^#]/g, '\\$&')
+    // Escapes URLs and email addresses, which GFM would otherwise turn into links.
+    .replaceAll('://', '\\://')
+    .replace(/(www)\./gi, '$1\\.')
+    .replaceAll('@', '\\@');
 }
 
 /** Escapes the start of a line that would be read as a list item or a heading's underline. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { printHostListComments, parseHostListComments } from './mermaid-hosts.ts';
 
@@ -9,10 +9,10 @@ const pool = fc
     Array.from({ length }, (_, n) => head + String(from + n).padStart(digits, '0') + tail),
   );
 
-it('reads back any names, addresses and locations from harmless comments', () => {
+it('reads back any names, addresses and locations from harmless comments', async () => {
   const pools = fc.array(pool, { minLength: 1, maxLength: 3 });
   const address = fc.constantFrom(undefined, undefined, '10.0.0.1', 'fd00::');
-  fc.assert(
+  await fc.assert(
     fc.property(pools, address, word, (names, own, rack) => {
       const places = [{ kind: 'rack', name: rack }];
       const hosts = names.flat().map((name) => ({ name, address: own, places }));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { nftComment, printNftables, type NftRule } from './nftables.ts';
@@ -68,9 +68,9 @@ describe('printNftables', () => {
     );
   });
 
-  it('keeps any comment in its string and its lines', () => {
+  it('keeps any comment in its string and its lines', async () => {
     const frame = printTableWithRule({ words: ['accept'], comment: '' }, '').split('\n');
-    fc.assert(
+    await fc.assert(
       fc.property(awkwardText(), (comment) => {
         const quoted = nftComment(comment);
         expect(quoted).toMatch(/^"[^"\n]*(?<!\\)"$/u);

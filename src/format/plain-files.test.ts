@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { printHostsFile } from './hosts-file.ts';
@@ -35,8 +35,8 @@ describe('printHostsFile', () => {
     ).toBe('# API\n# VIP\nfd00::10 api.example.com api\n');
   });
 
-  it('prints one safe line per entry, whatever names and comments contain', () => {
-    fc.assert(
+  it('prints one safe line per entry, whatever names and comments contain', async () => {
+    await fc.assert(
       fc.property(awkwardText(), awkwardText(), (name, comment) => {
         const text = printHostsFile(
           [comment],

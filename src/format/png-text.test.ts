@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isPng, readPngTextChunk, withPngDensity, withPngText } from './png-text.ts';
 
@@ -10,8 +10,8 @@ const pixel = Uint8Array.from(
   ),
 );
 
-it('returns the text that was added to the picture', () => {
-  fc.assert(
+it('returns the text that was added to the picture', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       const png = withPngText(pixel, 'Quorate', text);
       expect(readPngTextChunk(png, 'Quorate')).toBe(
@@ -44,10 +44,10 @@ it('writes once how large the picture is to be shown', () => {
   expect(twice.subarray(54)).toEqual(pixel.subarray(33));
 });
 
-it('detects files that are not PNG, and handles damaged ones', () => {
+it('detects files that are not PNG, and handles damaged ones', async () => {
   expect(isPng(new Uint8Array())).toBe(false);
   expect(withPngText(Uint8Array.of(1, 2), 'Quorate', 'x')).toEqual(Uint8Array.of(1, 2));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       const broken = Uint8Array.from([...pixel.subarray(0, 8), ...bytes]);
       expect(() => readPngTextChunk(broken, 'Quorate')).not.toThrow();

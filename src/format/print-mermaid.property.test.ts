@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import mermaid from 'mermaid';
 import { expect, it } from 'vitest';
 import { AWKWARD_PIECES, awkwardText } from '../testing/generators/awkward-text.ts';
@@ -78,7 +78,7 @@ async function expectMermaidRoundTrip(
 
 it('keeps any label as a label, whatever ids and comments contain', async () => {
   const shape = fc.constantFrom('rect', 'round', 'stadium', 'cylinder', 'hexagon');
-  await fc.assert(fc.asyncProperty(awkwardText(), awkwardText(), shape, expectMermaidRoundTrip));
+  await fc.assert(fc.property(awkwardText(), awkwardText(), shape, expectMermaidRoundTrip));
 });
 
 it('keeps every awkward text, alone and between words', async () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { promqlString, escapeRe2, escapeGoTemplate } from './prometheus.ts';
@@ -14,8 +14,8 @@ function renderGoTemplate(template: string): string {
 }
 
 describe('text in alert rules', () => {
-  it('renders unchanged, whatever it contains', () => {
-    fc.assert(
+  it('renders unchanged, whatever it contains', async () => {
+    await fc.assert(
       fc.property(awkwardText(), (text) => {
         expect(renderGoTemplate(escapeGoTemplate(text))).toBe(plainText(text));
         expect(escapeGoTemplate(text).endsWith('{')).toBe(false);
@@ -24,18 +24,18 @@ describe('text in alert rules', () => {
     expect(escapeGoTemplate('{{ query "up" }}')).toBe('{{"{"}}{{"{"}} query "up" }}');
   });
 
-  it('is a single PromQL string', () => {
+  it('is a single PromQL string', async () => {
     expect(promqlString('a"b\\c\nd')).toBe(String.raw`"a\"b\\c d"`);
-    fc.assert(
+    await fc.assert(
       fc.property(awkwardText(), (text) => {
         expect(promqlString(text)).toMatch(/^"(?:[^"\\\n]|\\["\\])*"$/u);
       }),
     );
   });
 
-  it('is a regular expression that matches only itself', () => {
+  it('is a regular expression that matches only itself', async () => {
     expect(escapeRe2('[fd00::1]:2379')).toBe(String.raw`\[fd00::1\]:2379`);
-    fc.assert(
+    await fc.assert(
       fc.property(awkwardText(), (text) => {
         expect(new RegExp(`^(?:${escapeRe2(text)})$`).test(text)).toBe(true);
       }),

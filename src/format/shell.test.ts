@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { assignment, command, shellComments, hereDocument, script, sh } from './shell.ts';
@@ -22,8 +22,8 @@ describe('sh', () => {
     expect(command('A=b')).toBe("'A=b'");
   });
 
-  it('returns every word unchanged from a real shell', () => {
-    fc.assert(
+  it('returns every word unchanged from a real shell', async () => {
+    await fc.assert(
       fc.property(fc.array(awkwardText(), { maxLength: 8 }), awkwardText(), (texts, comment) => {
         const words = texts.filter(isPrintable);
         const lines = [
@@ -49,11 +49,11 @@ describe('sh', () => {
 });
 
 describe('hereDocument', () => {
-  it('keeps any lines literally, even the delimiter itself', () => {
+  it('keeps any lines literally, even the delimiter itself', async () => {
     const line = fc
       .oneof(awkwardText(), fc.constantFrom('EOF', 'EOF_2', 'EOF '))
       .filter(isPrintable);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line, { maxLength: 6 }), (list) => {
         const content = list.map((text) => `${text}\n`).join('');
         const text = script([], [hereDocument('cat', content), command('printf', 'after')]);

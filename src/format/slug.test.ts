@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { fileSlug, hostnameSlug, identifierSlug, uniqueNames } from './slug.ts';
@@ -16,8 +16,8 @@ describe('hostnameSlug', () => {
     expect(hostnameSlug(`${'a'.repeat(62)}--b`, 'host')).toBe('a'.repeat(62));
   });
 
-  it('follows RFC 1123 for any text', () => {
-    fc.assert(
+  it('follows RFC 1123 for any text', async () => {
+    await fc.assert(
       fc.property(awkwardText(), (text) => {
         const slug = hostnameSlug(text, 'host');
         expect(slug).toMatch(HOST);
@@ -29,8 +29,8 @@ describe('hostnameSlug', () => {
 });
 
 describe('identifierSlug', () => {
-  it('is a bare identifier for any text', () => {
-    fc.assert(
+  it('is a bare identifier for any text', async () => {
+    await fc.assert(
       fc.property(awkwardText(), (text) => {
         expect(identifierSlug(text, 'server')).toMatch(
           /^[A-Za-z](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9])?$/,
@@ -45,8 +45,8 @@ describe('identifierSlug', () => {
 });
 
 describe('fileSlug', () => {
-  it('is one short file name for any text, on Windows too', () => {
-    fc.assert(
+  it('is one short file name for any text, on Windows too', async () => {
+    await fc.assert(
       fc.property(awkwardText(), (text) => {
         const slug = fileSlug(text, 'file');
         expect(slug).toMatch(/^[\p{L}\p{Nd}][\p{L}\p{M}\p{Nd}._-]*$/u);
@@ -76,8 +76,8 @@ describe('uniqueNames', () => {
     ]);
   });
 
-  it('is unique ignoring case, valid and repeatable', () => {
-    fc.assert(
+  it('is unique ignoring case, valid and repeatable', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.oneof(awkwardText(), fc.constantFrom('a', 'A', 'a-2')), { maxLength: 20 }),
         (names) => {

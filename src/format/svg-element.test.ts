@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { svgElement, singleLineSvgTag, svgMarkup } from './svg-element.ts';
@@ -21,9 +21,9 @@ it('writes each element on its own line, and texts that are never markup', () =>
   );
 });
 
-it('writes an element on one line, whose text is never markup or an attribute', () => {
+it('writes an element on one line, whose text is never markup or an attribute', async () => {
   expect(singleLineSvgTag('g', { x: 1.26, y: undefined })).toBe('<g x="1.3"/>');
-  fc.assert(
+  await fc.assert(
     fc.property(awkwardText(), (text) => {
       const line = singleLineSvgTag('text', { title: text }, text);
       expect(line).toMatch(/^<text title="[^"<>]*"(?:\/>|>[^"<>]*<\/text>)$/);

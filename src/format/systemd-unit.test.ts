@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { resultOrRefusal } from '../testing/outputs/refusal.ts';
@@ -64,8 +64,8 @@ describe('printSystemdUnit', () => {
     );
   });
 
-  it('keeps any value and argument, or refuses it', () => {
-    fc.assert(
+  it('keeps any value and argument, or refuses it', async () => {
+    await fc.assert(
       fc.property(awkwardText(), awkwardText(), (text, comment) => {
         const print = (value: string | { command: [string, ...string[]] }): string =>
           printSystemdUnit({

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import {
@@ -19,8 +19,8 @@ describe('plainText', () => {
     expect(plainText('主控 é 👩‍💻 עברית')).toBe('主控 é 👩‍💻 עברית');
   });
 
-  it('is printable and stable for any text', () => {
-    fc.assert(
+  it('is printable and stable for any text', async () => {
+    await fc.assert(
       fc.property(awkwardText(), (text) => {
         const once = plainText(text);
         expect(isPrintable(once)).toBe(true);
@@ -46,8 +46,8 @@ describe('printable', () => {
 });
 
 describe('utf8', () => {
-  it('measures and truncates like a real encoder', () => {
-    fc.assert(
+  it('measures and truncates like a real encoder', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), fc.nat(40), (text, limit) => {
         expect(utf8Length(text)).toBe(new TextEncoder().encode(text).length);
         const cut = truncateUtf8(text, limit);
@@ -59,8 +59,8 @@ describe('utf8', () => {
 });
 
 describe('commentLines', () => {
-  it('prefixes every line, avoids a final backslash, and keeps the words', () => {
-    fc.assert(
+  it('prefixes every line, avoids a final backslash, and keeps the words', async () => {
+    await fc.assert(
       fc.property(awkwardText(), (text) => {
         const lines = commentLines(text, '    !');
         for (const line of lines) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { memoizeWeak } from '../design/model/utils/memoize.ts';
@@ -34,7 +34,7 @@ const filesWithFault = memoizeWeak(async (design: Topology) => {
 
 it('never calls a design that fails green, from whichever of its files it is imported', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.nat(rejected.length - 1),
       fc.array(fc.boolean(), { minLength: 23, maxLength: 23 }),
       async (which, keeps) => {

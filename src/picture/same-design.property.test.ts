@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withDeviceCards } from '../design/graph/device-cards.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
@@ -30,8 +30,8 @@ const designs = fc
     );
   });
 
-it('shows the same hosts and the same verdict in picture and Mermaid, and no example', () => {
-  fc.assert(
+it('shows the same hosts and the same verdict in picture and Mermaid, and no example', async () => {
+  await fc.assert(
     fc.property(designs, (design) => {
       const index = indexTopology(design);
       const language = 'en';

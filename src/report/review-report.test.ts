@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { marked } from 'marked';
 import { describe, expect, it } from 'vitest';
 import { arbitraryBrokenTopology } from '../testing/generators/arbitrary-broken-topology.ts';
@@ -139,8 +139,8 @@ describe('designReviewMarkdown', () => {
     expect(text).toContain('- 处理办法：');
   });
 
-  it('treats user text as text, in any design', () => {
-    fc.assert(
+  it('treats user text as text, in any design', async () => {
+    await fc.assert(
       fc.property(arbitraryBrokenTopology(), (document) => {
         document.metadata.name = '<img src=x> [a](javascript:1)\n# x';
         const text = reviewOf(document);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { marked } from 'marked';
 import { describe, expect, it } from 'vitest';
 import { arbitraryBrokenTopology } from '../testing/generators/arbitrary-broken-topology.ts';
@@ -70,8 +70,8 @@ describe('scenariosReport', () => {
     expect(text).toContain('2000 more steps are not shown');
   });
 
-  it('exists for every design with scenarios, and contains only printable text', () => {
-    fc.assert(
+  it('exists for every design with scenarios, and contains only printable text', async () => {
+    await fc.assert(
       fc.property(fc.oneof(arbitraryTopology(), arbitraryBrokenTopology()), (document) => {
         for (const language of languages) {
           const text = scenariosReport(indexTopology(document), language);

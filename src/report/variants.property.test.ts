@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { templates } from '../design/model/templates/registry.ts';
@@ -40,9 +40,9 @@ function columnOf(design: Topology) {
 const isAboutOneFailure = ({ name, text }: { name: string; text: string }): boolean =>
   !/two|then/i.test(name) && !text.startsWith('Stops if all hosts');
 
-it('never looks better than the verdict, and explains every star', () => {
+it('never looks better than the verdict, and explains every star', async () => {
   const [countDoubted, countStarred] = [countCases(50), countCases(20)];
-  fc.assert(
+  await fc.assert(
     fc.property(designs, (design) => {
       const { index, cells, notes } = columnOf(design);
       const { colour = 'green' } = judge(index);
@@ -58,9 +58,9 @@ it('never looks better than the verdict, and explains every star', () => {
   );
 });
 
-it('says “Keeps working” or “Stops” only if that is true of every case in the row’s words', () => {
+it('says “Keeps working” or “Stops” only if that is true of every case in the row’s words', async () => {
   const count = countCases(20);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(ordinaryDesign, arbitrarySoundDesign), (design) => {
       const { index, cells } = columnOf(design);
       const hostsWith = (wanted: string): string[] => [

@@ -36,7 +36,7 @@ async function listOpenTranslations() {
 /** The files of unit tests that are neither slow nor property tests. */
 async function quickTestFiles() {
   const options = { root: ROOT, project: ['unit', 'unit-deep'], watch: false };
-  const vitest = await createVitest('test', options);
+  const vitest = await createVitest(options);
   const files = await vitest.globTestSpecifications();
   await vitest.close();
   return files

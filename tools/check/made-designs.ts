@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CliError } from '../../src/cli/cli-error.ts';
 import { changeDesign } from '../../src/cli/edit/change-design.ts';
 import { hostRoles, type RequestedChanges } from '../../src/cli/edit/changes.ts';

@@ -3,7 +3,7 @@
  * search further, set `QUORATE_FC_SEED=random` (or a number) and `QUORATE_FC_RUNS=5000`. fast-check
  * prints the seed of a failure.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const seed = process.env['QUORATE_FC_SEED'] ?? '1';
 

@@ -1,3 +1,4 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import { JsonReporter } from 'vitest/node';
 
 /**
@@ -5,22 +6,18 @@ import { JsonReporter } from 'vitest/node';
  * and `beforeAll`, where many files spend most of their time.
  */
 export default class TimedJsonReporter extends JsonReporter {
-  /** @type {Map<string, number>} */
-  seconds = new Map();
-
-  /** @param {import('vitest/node').TestModule} file */
-  onTestModuleEnd(file) {
-    const { collectDuration, duration } = file.diagnostic();
-    this.seconds.set(file.moduleId, (collectDuration + duration) / 1000);
-  }
-
   /**
    * @override
-   * @param {string} json
+   * @param {readonly import('vitest/node').TestModule[]} files
    */
-  writeReport(json) {
-    const report = JSON.parse(json);
-    for (const file of report.testResults) file.seconds = this.seconds.get(file.name);
-    return super.writeReport(JSON.stringify(report));
+  async onTestRunEnd(files) {
+    await super.onTestRunEnd(files);
+    const { json } = /** @type {{ json: string }} */ (this.ctx.config.outputFile);
+    const report = JSON.parse(readFileSync(json, 'utf8'));
+    for (const [at, file] of files.entries()) {
+      const { collectDuration, duration } = file.diagnostic();
+      report.testResults[at].seconds = (collectDuration + duration) / 1000;
+    }
+    writeFileSync(json, JSON.stringify(report));
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import { templateById } from '../../../src/design/model/templates/registry.ts';
 import { downgradeForOldMermaid } from '../../../src/picture/files/page-text.ts';
@@ -21,7 +21,9 @@ test('a site draws the views without lines through boxes, in order and readable'
   page,
 }) => {
   await becomeMermaidSite(page);
-  for (const [at, design] of fc.sample(ordinaryDesign, { seed: 1, numRuns: 16 }).entries()) {
+  for (const [at, design] of (
+    await fc.sample(ordinaryDesign, { seed: 1, numRuns: 16 })
+  ).entries()) {
     const index = indexTopology(design);
     const options = {
       language: 'en',

@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
 import { arbitraryDesign } from '../../testing/generators/arbitrary-design.ts';
@@ -81,7 +81,7 @@ const sizes = fc.record({
 });
 const names = Object.keys(endpoints);
 /** Covers every kind of endpoint, and each IP family with stacked and external etcd. */
-const shapes = fc.sample(sizes, names.length).map((size, at): Shape => ({
+const shapes = (await fc.sample(sizes, { numRuns: names.length })).map((size, at): Shape => ({
   ...size,
   endpoint: names[at] ?? 'direct',
   external: at % 2 === 1,
@@ -194,8 +194,8 @@ it('refuses a design with errors', () => {
   expect(errorsOf(twice)).toContain('10.0.0.21');
 });
 
-it('has commands that check each step, in any design', () => {
-  fc.assert(
+it('has commands that check each step, in any design', async () => {
+  await fc.assert(
     fc.property(arbitraryDesign, (design) => {
       const { files } = buildBundle(design, { language: 'en' });
       const script = files.find((file) => file.path === 'setup.sh')?.content ?? '';

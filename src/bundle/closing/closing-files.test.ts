@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -197,9 +197,9 @@ describe('label-nodes.sh', () => {
     expect(setupOf(inCloud)).not.toContain('${confirmed:+--all}');
   });
 
-  it('labels every node of a new cluster or fails as announced, and no node of an old one', () => {
+  it('labels every node of a new cluster or fails as announced, and no node of an old one', async () => {
     const names = ['zone-a', 'zone-b', 'fra', '亦庄', 'eu-west-1a', 'eu-west-1b', 'europe-west1-b'];
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.shuffledSubarray(names, { minLength: 3, maxLength: 3 }),
         fc.constantFrom(...(['on-premises', 'aws', 'gcp'] as const)),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { InstallerId } from '../../design/model/control-plane/installer.ts';
 import type { CloudLoadBalancer, Topology } from '../../design/model/topology.ts';
@@ -49,8 +49,8 @@ const downloads = ['installer', 'configs'] as const;
 
 it.each(Object.keys(joins) as (keyof typeof joins)[])(
   'on Google Cloud, %s makes each master a target after it has joined, and before the labels',
-  (installer) => {
-    fc.assert(
+  async (installer) => {
+    await fc.assert(
       fc.property(fc.constantFrom(3, 5), fc.constantFrom(...downloads), (count, download) => {
         const later = Array.from({ length: count - 1 }, (_, at) => `master-${at + 2}`);
         const text = stepsOf(designIn('gcp', installer, count), download);
@@ -116,21 +116,24 @@ it.each([
   );
 });
 
-it.each(['aws', 'gcp', 'azure'] as const)('keeps every name at %s after a rename', (provider) => {
-  fc.assert(
-    fc.property(fc.stringMatching(/^[a-z][a-z-]{0,30}$/), fc.boolean(), (name, isPublic) => {
-      const [before = [], after = []] = [{}, { name }].map((renamed) => {
-        const patch = { scheme: isPublic ? 'internet-facing' : 'internal', ...renamed } as const;
-        const text = fileOf(designIn(provider, 'rke2', 3, patch), `cloud/${provider}/main.tf`);
-        return text.split(/^(?=resource |output )/m).slice(1);
-      });
-      const withoutKeptName = (block: string): string =>
-        block.includes('ignore_changes = [name]') ? block.replace(/^ {2}name .*\n/m, '') : block;
-      expect(after.map(withoutKeptName)).toEqual(before.map(withoutKeptName));
-    }),
-    { numRuns: 3 },
-  );
-});
+it.each(['aws', 'gcp', 'azure'] as const)(
+  'keeps every name at %s after a rename',
+  async (provider) => {
+    await fc.assert(
+      fc.property(fc.stringMatching(/^[a-z][a-z-]{0,30}$/), fc.boolean(), (name, isPublic) => {
+        const [before = [], after = []] = [{}, { name }].map((renamed) => {
+          const patch = { scheme: isPublic ? 'internet-facing' : 'internal', ...renamed } as const;
+          const text = fileOf(designIn(provider, 'rke2', 3, patch), `cloud/${provider}/main.tf`);
+          return text.split(/^(?=resource |output )/m).slice(1);
+        });
+        const withoutKeptName = (block: string): string =>
+          block.includes('ignore_changes = [name]') ? block.replace(/^ {2}name .*\n/m, '') : block;
+        expect(after.map(withoutKeptName)).toEqual(before.map(withoutKeptName));
+      }),
+      { numRuns: 3 },
+    );
+  },
+);
 
 it.each([
   ['kubespray', true],

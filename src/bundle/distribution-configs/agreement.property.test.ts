@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { hasUndrawnProxies } from '../../picture/words.ts';
@@ -10,9 +10,9 @@ import {
 import { buildBundle } from '../bundle.ts';
 import { blockerOf } from '../../verdict/judge/judge.ts';
 
-it('asks for the ports of k0s at the endpoint only if its nodes get no proxy', () => {
+it('asks for the ports of k0s at the endpoint only if its nodes get no proxy', async () => {
   const reached = countCases(4);
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryDistributionShape('k0s'), fc.boolean(), (shape, hasOtherPort) => {
       const design = distributionDesign(shape);
       for (const each of [...design.components, ...design.endpoints]) {
@@ -39,9 +39,9 @@ it('asks for the ports of k0s at the endpoint only if its nodes get no proxy', (
 
 it.each(['k3s', 'rke2'] as const)(
   'refuses %s if a node-ip lacks a family of the pods',
-  (installer) => {
+  async (installer) => {
     const reached = countCases(5);
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryDistributionShape(installer), fc.nat(9), (shape, at) => {
         const design = distributionDesign({ ...shape, setting: 'dual stack' });
         design.hosts[at]?.addresses.splice(1);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -17,34 +17,37 @@ import { buildBundle, exporterFailed } from '../bundle.ts';
 const ofOneHost =
   /^(?:server|cluster-init|node-.*|flannel-iface|disable-(?:etcd|apiserver|controller-manager|scheduler))$/;
 
-it.each(['k3s', 'rke2'] as const)('founds one cluster of %s, whose servers agree', (installer) => {
-  const designs = fc.oneof(
-    arbitraryDistributionShape(installer).map(distributionDesign),
-    arbitraryLikelyDesign.map((design) => chooseInstaller(installer, design)),
-  );
-  fc.assert(
-    fc.property(designs, (design) => {
-      const servers = buildBundle(design, { language: 'en' })
-        .files.filter(({ path }) => /\/(?:config|first-start)\.yaml$/.test(path))
-        .map(({ content }) => parse(content) as Record<string, unknown>)
-        .filter((keys) => 'agent-token-file' in keys);
-      fc.pre(servers.length > 0);
-      const founders = servers.filter((keys) => !('server' in keys) || 'cluster-init' in keys);
-      expect(founders.map((keys) => [keys['cluster-init'], keys['disable-etcd']])).toEqual([
-        [installer === 'k3s' || undefined, undefined],
-      ]);
-      const shared = servers.map((keys) =>
-        JSON.stringify(Object.entries(keys).filter(([key]) => !ofOneHost.test(key))),
-      );
-      expect(new Set(shared).size).toBe(1);
-    }),
-    { numRuns: 40 },
-  );
-});
+it.each(['k3s', 'rke2'] as const)(
+  'founds one cluster of %s, whose servers agree',
+  async (installer) => {
+    const designs = fc.oneof(
+      arbitraryDistributionShape(installer).map(distributionDesign),
+      arbitraryLikelyDesign.map((design) => chooseInstaller(installer, design)),
+    );
+    await fc.assert(
+      fc.property(designs, (design) => {
+        const servers = buildBundle(design, { language: 'en' })
+          .files.filter(({ path }) => /\/(?:config|first-start)\.yaml$/.test(path))
+          .map(({ content }) => parse(content) as Record<string, unknown>)
+          .filter((keys) => 'agent-token-file' in keys);
+        fc.pre(servers.length > 0);
+        const founders = servers.filter((keys) => !('server' in keys) || 'cluster-init' in keys);
+        expect(founders.map((keys) => [keys['cluster-init'], keys['disable-etcd']])).toEqual([
+          [installer === 'k3s' || undefined, undefined],
+        ]);
+        const shared = servers.map((keys) =>
+          JSON.stringify(Object.entries(keys).filter(([key]) => !ofOneHost.test(key))),
+        );
+        expect(new Set(shared).size).toBe(1);
+      }),
+      { numRuns: 40 },
+    );
+  },
+);
 
-it('names kubeadm in no problem, and writes the files of any design without an exception', () => {
+it('names kubeadm in no problem, and writes the files of any design without an exception', async () => {
   const reached = countCases(30);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom('k3s', 'rke2', 'talos', 'k0s'),
       arbitraryLikelyDesign,

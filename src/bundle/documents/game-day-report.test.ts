@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { marked } from 'marked';
 import { describe, expect, it } from 'vitest';
 import { arbitraryBrokenTopology } from '../../testing/generators/arbitrary-broken-topology.ts';
@@ -68,9 +68,9 @@ describe('game day drills', () => {
     expect(content('RUNBOOK.md')).toContain('`docs/game-day.md`');
   });
 
-  it('are plain Markdown, whatever the names contain', () => {
+  it('are plain Markdown, whatever the names contain', async () => {
     const any = fc.oneof(arbitraryTopology(), arbitraryBrokenTopology());
-    fc.assert(
+    await fc.assert(
       fc.property(any, fc.constantFrom(...languages), (design, language) => {
         const told = gameDayReport(indexTopology(design), language) ?? '';
         expect(told.split('\n').every(isPrintable)).toBe(true);

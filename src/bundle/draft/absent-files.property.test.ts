@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
@@ -48,9 +48,9 @@ function hostFilePaths(document: Topology): string[] {
 }
 
 describe('files that cannot be written for lack of data', () => {
-  it('are listed by path, each with a reason, in the bundle and in its README', () => {
+  it('are listed by path, each with a reason, in the bundle and in its README', async () => {
     let seen = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryTopology(), (document) => {
         const { files, absent } = buildBundle(document, { language: 'en' });
         const there = new Set(files.map(({ path }) => path));

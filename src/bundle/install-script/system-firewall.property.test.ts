@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templates } from '../../design/model/templates/registry.ts';
@@ -18,9 +18,9 @@ function firewallCommands(script: string): string {
   return execFileSync('sh', { input, encoding: 'utf8' });
 }
 
-it('opens every port of the firewall table on its host, and turns no protection off', () => {
+it('opens every port of the firewall table on its host, and turns no protection off', async () => {
   const plugins = fc.constantFrom('', 'flannel', 'cilium', 'calico');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...templates), plugins, (template, podNetwork) => {
       const design = template.build();
       design.cluster.podNetwork = podNetwork;

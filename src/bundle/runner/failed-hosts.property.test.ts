@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   hostsWithHarmCheck,
@@ -15,7 +15,7 @@ function failureOf(hosts: SimulatedHosts, lines: readonly string[]): string[] {
   return said.slice(0, -2).map((each) => each.trim());
 }
 
-it('shows each host that failed in any call of a block with its own cause, and no other host', () => {
+it('shows each host that failed in any call of a block with its own cause, and no other host', async () => {
   const hosts = hostsWithHarmCheck(shopDesign(1, 1));
   const names = hosts.site.hosts.map(({ name }) => name);
   const call = fc.record({
@@ -23,7 +23,7 @@ it('shows each host that failed in any call of a block with its own cause, and n
     asked: fc.shuffledSubarray(names, { minLength: 1 }),
     failing: fc.subarray(names),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(call, { minLength: 2, maxLength: 4 }), (calls) => {
       const causes = calls.flatMap(({ asked, failing }, at) =>
         asked

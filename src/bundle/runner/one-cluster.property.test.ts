@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { SiteHost } from '../../design/site/site.ts';
 import {
@@ -61,7 +61,7 @@ const reached = { finished: 0, stopped: 0, interrupted: 0 };
 
 // Each generated sequence of runs takes seconds, so each is a separate test with its own time
 // limit.
-it.each(fc.sample(stories))('ends with one cluster or with the cause: %j', (story) => {
+it.each(await fc.sample(stories))('ends with one cluster or with the cause: %j', (story) => {
   const design = shopDesign(story.external ? 2 : 3, 1, story.external);
   // The first run has no flag. Without an interruption, it is the same installation in every story.
   const isInstalled = story.starts[0]?.calls === undefined;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
@@ -48,9 +48,9 @@ const origins = fc.constantFrom<HostOrigin>('quorate', 'handwritten', 'extended'
 const changedKeys = (a: Record<string, string>, b: Record<string, string>): string[] =>
   Object.keys({ ...a, ...b }).filter((key) => a[key] !== b[key]);
 
-it('a step changes only what it names, and its rollback leaves files and services as they were', () => {
+it('a step changes only what it names, and its rollback leaves files and services as they were', async () => {
   const reached = countCases(10);
-  fc.assert(
+  await fc.assert(
     fc.property(shapes, shapes, origins, (from, to, origin) => {
       const hosts = hostsForPlan(designOfShape(from), designOfShape(to), origin);
       const start = hosts.state();

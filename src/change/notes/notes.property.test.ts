@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildDesignBundle } from '../../bundle/design-bundle.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -15,10 +15,10 @@ const notes = arbitraryNotes(awkwardText());
  */
 const forReaders = /^(?:README\.md|topology\.json|SHA256SUMS|docs\/.*)$/;
 
-it('gives the same verdict and config files with notes', () => {
+it('gives the same verdict and config files with notes', async () => {
   const configs = (design: Topology) =>
     buildDesignBundle(design, 'en').files.filter(({ path }) => !forReaders.test(path));
-  fc.assert(
+  await fc.assert(
     fc.property(arbitrarySoundDesign, notes, (design, withNotes) => {
       expect(printedVerdict(withNotes(design))).toBe(printedVerdict(design));
       expect(configs(withNotes(design))).toEqual(configs(design));
@@ -27,13 +27,13 @@ it('gives the same verdict and config files with notes', () => {
   );
 });
 
-it('gives the same plan with notes', () => {
+it('gives the same plan with notes', async () => {
   const [three, five] = [stackedDesign(3), stackedDesign(5)];
   // Ignores each step's `topology`, which contains the notes.
   const stepsOf = (from: Topology, to: Topology) =>
     planChange(from, to).steps.map((step) => ({ ...step, topology: undefined }));
   const [growing, shrinking] = [stepsOf(three, five), stepsOf(five, three)];
-  fc.assert(
+  await fc.assert(
     fc.property(notes, notes, (before, after) => {
       expect(stepsOf(before(three), after(three))).toEqual([]);
       expect(stepsOf(before(three), after(five))).toEqual(growing);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { addressesByName } from '../../bundle/runbook/on-script.ts';
 import { hasAddress } from '../../design/model/schema/endpoint-traits.ts';
@@ -76,9 +76,9 @@ const endpointAddresses = ({ endpoints }: Topology): string[] =>
 const hostAddresses = ({ hosts }: Topology): string[] =>
   hosts.flatMap(({ addresses }) => addresses);
 
-it('logs in at no address that can move', () => {
+it('logs in at no address that can move', async () => {
   const reached = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(pairs, ({ from, to }) => {
       const plan = planChange(from, to);
       const moving = [from, to].flatMap(endpointAddresses);
@@ -97,9 +97,9 @@ it('logs in at no address that can move', () => {
   );
 });
 
-it('starts no address that a host still has, and refuses nothing else', () => {
+it('starts no address that a host still has, and refuses nothing else', async () => {
   const [planned, refused] = [countCases(), countCases()];
-  fc.assert(
+  await fc.assert(
     fc.property(pairs, ({ from, to }) => {
       const { steps, obstacles } = planChange(from, to);
       // The addresses that hosts hold. It includes those of removed hosts, which keep them.
@@ -123,8 +123,8 @@ it('starts no address that a host still has, and refuses nothing else', () => {
   );
 });
 
-it('keeps the address of a load balancer without a new certificate or a restart', () => {
-  fc.assert(
+it('keeps the address of a load balancer without a new certificate or a restart', async () => {
+  await fc.assert(
     fc.property(repairs, ({ from, to, dropsRecord }) => {
       const plan = planChange(from, to);
       const kinds = plan.steps.map(({ kind }) => kind);

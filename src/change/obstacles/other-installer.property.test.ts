@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   arbitraryInstaller,
@@ -10,9 +10,9 @@ import {
 import { checkedPlan } from '../checked-plan.ts';
 import { planReport } from '../output/plan-report.ts';
 
-it('has no command of kubeadm in the plan of another installer, and names only folders that it has', () => {
+it('has no command of kubeadm in the plan of another installer, and names only folders that it has', async () => {
   let steps = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       arbitraryInstaller,
       arbitraryLikelyDesign,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -42,8 +42,8 @@ const namedFiles = (items: readonly PlanItem[]): string[] =>
     'text' in item ? (renderMessage(item.text, 'en').match(/files-\d+\S*main\.tf/g) ?? []) : [],
   );
 
-it('ships a main.tf that has the masters and admits the nodes after each step and rollback', () => {
-  fc.assert(
+it('ships a main.tf that has the masters and admits the nodes after each step and rollback', async () => {
+  await fc.assert(
     fc.property(cloud, size, size, (where, running, target) => {
       const [from, to] = [designOf({ ...where, ...running }), designOf({ ...where, ...target })];
       const plan = checkedPlan(from, to);

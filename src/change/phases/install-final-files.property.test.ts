@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildBundle } from '../../bundle/bundle.ts';
 import { etcdSettings } from '../../bundle/etcd/settings.ts';
@@ -64,8 +64,8 @@ function withEdits(design: Topology, edits: readonly Edit[]): Topology {
   return copy;
 }
 
-it('has no step for defaults that are written out', () => {
-  fc.assert(
+it('has no step for defaults that are written out', async () => {
+  await fc.assert(
     fc.property(designs, fc.subarray([...defaults], { minLength: 1 }), (design, edits) => {
       const other = withEdits(design, edits);
       expect([planChange(design, other).steps, planChange(other, design).steps]).toEqual([[], []]);
@@ -126,9 +126,9 @@ function hostsWithChangedFiles(a: Topology, b: Topology): string[] {
   return a.hosts.flatMap(({ id }, at) => (old?.[at] === wanted?.[at] ? [] : [id]));
 }
 
-it('installs the files that differ, and restarts the programs that read them', () => {
+it('installs the files that differ, and restarts the programs that read them', async () => {
   const some = fc.subarray([...changes], { minLength: 1, maxLength: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(designs, some, fc.boolean(), (design, chosen, isBack) => {
       const other = withEdits(
         design,
@@ -172,19 +172,22 @@ const beyondInstall: readonly (readonly [Edit, RegExp, RegExp?])[] = [
   [editCluster({ imageRegistry: 'registry.example.com' }), /pause image/],
 ];
 
-it.for(beyondInstall)('does what install.sh leaves undone: %#', ([edit, there, back = there]) => {
-  fc.assert(
-    fc.property(withBalancers, (design) => {
-      const other = withEdits(design, [edit]);
-      expect(JSON.stringify(planChange(design, other).steps)).toMatch(there);
-      expect(JSON.stringify(planChange(other, design).steps)).toMatch(back);
-    }),
-    { numRuns: 3 },
-  );
-});
+it.for(beyondInstall)(
+  'does what install.sh leaves undone: %#',
+  async ([edit, there, back = there]) => {
+    await fc.assert(
+      fc.property(withBalancers, (design) => {
+        const other = withEdits(design, [edit]);
+        expect(JSON.stringify(planChange(design, other).steps)).toMatch(there);
+        expect(JSON.stringify(planChange(other, design).steps)).toMatch(back);
+      }),
+      { numRuns: 3 },
+    );
+  },
+);
 
-it('neither stops nor restarts a load balancer for a change that a reload applies', () => {
-  fc.assert(
+it('neither stops nor restarts a load balancer for a change that a reload applies', async () => {
+  await fc.assert(
     fc.property(withBalancers, (design) => {
       const { steps } = planChange(design, withEdits(design, [editBalancers({ checkFall: 5 })]));
       expect(steps.map(({ kind }) => kind)).toContain('install-files');
@@ -194,8 +197,8 @@ it('neither stops nor restarts a load balancer for a change that a reload applie
   );
 });
 
-it('has no step for a host and its components that only get another name', () => {
-  fc.assert(
+it('has no step for a host and its components that only get another name', async () => {
+  await fc.assert(
     fc.property(withBalancers, (design) => {
       const other = withEdits(design, [
         ({ hosts, components }) => {
@@ -208,8 +211,8 @@ it('has no step for a host and its components that only get another name', () =>
   );
 });
 
-it('stops the other routers only when the first one has its new software and files', () => {
-  fc.assert(
+it('stops the other routers only when the first one has its new software and files', async () => {
+  await fc.assert(
     fc.property(withBalancers, (design) => {
       const both = [editBalancers({ software: 'nginx' }), editVip({ virtualRouterId: 77 })];
       const { steps } = planChange(design, withEdits(design, both));
@@ -228,8 +231,8 @@ it('stops the other routers only when the first one has its new software and fil
   );
 });
 
-it('certifies a new VIP behind the same name, and stops no router for it', () => {
-  fc.assert(
+it('certifies a new VIP behind the same name, and stops no router for it', async () => {
+  await fc.assert(
     fc.property(withBalancers, (plain) => {
       const design = withEdits(plain, [editCluster({ endpoint: 'api.example.com' })]);
       const { steps } = planChange(design, withEdits(design, [editVip({ address: '10.0.0.101' })]));
@@ -247,8 +250,8 @@ it.for([
   [{ certificateDays: 1825 }, /keep their expiry date/],
   [{ certificateRenewal: true }, /renewal/],
   [{ quotaBackendBytes: 2 ** 31 }, /DB SIZE/],
-] as const)('says what it does not do about a setting of etcd: %j', ([patch, note]) => {
-  fc.assert(
+] as const)('says what it does not do about a setting of etcd: %j', async ([patch, note]) => {
+  await fc.assert(
     fc.property(designs, (design) => {
       const { notes } = planChange(design, withEdits(design, [editEtcd(patch)]));
       expect(JSON.stringify(notes)).toMatch(note);
@@ -257,8 +260,8 @@ it.for([
   );
 });
 
-it('takes a quota of 0 for the default of etcd', () => {
-  fc.assert(
+it('takes a quota of 0 for the default of etcd', async () => {
+  await fc.assert(
     fc.property(designs, (design) => {
       const unset = withEdits(design, [editEtcd({ quotaBackendBytes: 0 })]);
       const smaller = withEdits(design, [editEtcd({ quotaBackendBytes: 2 ** 30 })]);
@@ -269,8 +272,8 @@ it('takes a quota of 0 for the default of etcd', () => {
   );
 });
 
-it('upgrades etcd, or says that kubeadm chooses its version', () => {
-  fc.assert(
+it('upgrades etcd, or says that kubeadm chooses its version', async () => {
+  await fc.assert(
     fc.property(designs, (design) => {
       const { steps, notes } = planChange(
         design,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildConfigFiles } from '../../bundle/bundle.ts';
 import { hostsFragment } from '../../bundle/kubernetes/node-settings.ts';
@@ -38,9 +38,9 @@ const arbitraryDesigns = (...fronts: ('vip' | 'plain' | 'checked')[]): fc.Arbitr
 const hasHealthChecks = ({ endpoints }: Topology): boolean =>
   endpoints[0]?.['healthChecks'] === true;
 
-it('gives nodes every address of a name, or none if it has health checks', () => {
+it('gives nodes every address of a name, or none if it has health checks', async () => {
   const reached = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryDesigns('plain', 'checked'), (design) => {
       const index = indexTopology(design);
       const { endpoint, controlPlanes, workers } = buildSite(index);
@@ -64,9 +64,9 @@ it('gives nodes every address of a name, or none if it has health checks', () =>
   );
 });
 
-it('asks the DNS before a plan takes the name out of /etc/hosts', () => {
+it('asks the DNS before a plan takes the name out of /etc/hosts', async () => {
   const reached = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(
       arbitraryDesigns('vip', 'plain', 'checked'),
       arbitraryDesigns('plain', 'checked', 'checked'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
 import { withAddressesByName } from '../../testing/plans/planned.ts';
@@ -31,9 +31,9 @@ function designOf({ software, external, ipv6, dns }: Shape, workers: number): To
   return design;
 }
 
-it('begins no plan with an outdated design, a lost host that runs, or a foreign new host', () => {
+it('begins no plan with an outdated design, a lost host that runs, or a foreign new host', async () => {
   const data = 'etc/kubernetes/kubelet.conf';
-  fc.assert(
+  await fc.assert(
     fc.property(shapes, (shape) => {
       const design = (workers: number) => designOf(shape, workers);
       const hosts = hostsWithHarmCheck(design(1));

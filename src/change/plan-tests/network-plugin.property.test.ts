@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildBundle } from '../../bundle/bundle.ts';
 import type { Cluster, Topology } from '../../design/model/topology.ts';
@@ -35,11 +35,11 @@ it.each(['flannel', 'cilium', 'calico'])('recognises how a bundle installs %s', 
   expect(files.find(({ path }) => path === 'RUNBOOK.md')?.content).toMatch(installsPlugin);
 });
 
-it('never installs the pinned network plugin over the running one', () => {
+it('never installs the pinned network plugin over the running one', async () => {
   const count = countCases(10);
   const installer = fc.constantFrom('kubeadm', 'k3s', 'rke2');
   const version = fc.constantFrom('1.35.4', '1.36.4');
-  fc.assert(
+  await fc.assert(
     fc.property(installer, plugin, side, side, version, (id, podNetwork, from, to, next) => {
       const cluster = { installer: id, podNetwork };
       const plan = planChange(

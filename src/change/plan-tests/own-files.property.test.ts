@@ -1,5 +1,5 @@
 /** A plan leaves the company's own files alone, and asks for those that the target needs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Cluster } from '../../design/model/topology.ts';
 import { auditPolicyFile } from '../../design/site/api-server-settings.ts';
@@ -31,8 +31,8 @@ const changes = fc.record({
   ),
 });
 
-it('ends with an audit policy on every master, and replaces none', () => {
-  fc.assert(
+it('ends with an audit policy on every master, and replaces none', async () => {
+  await fc.assert(
     fc.property(changes, ({ wasOn, masters, hasOwn, settings }) => {
       const to = design(masters, { ...settings, auditLog: true });
       const hosts = hostsForPlan(design(1, { auditLog: wasOn }), to, 'quorate');

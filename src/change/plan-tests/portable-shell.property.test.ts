@@ -2,7 +2,7 @@
  * Forbids two forms of shell code in bundles and plans. No test can run into them, because the
  * programs of Debian accept both.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildDesignBundleInSteps } from '../../bundle/design-bundle.ts';
 import type { BundleFile } from '../../bundle/exporter.ts';
@@ -107,8 +107,8 @@ it('has neither form in the scripts of typical bundles and plans', () => {
   expect(faultsOfFiles(files)).toEqual([]);
 });
 
-it.each(installerIds)('has neither form in a generated bundle for %s', (installer) => {
-  fc.assert(
+it.each(installerIds)('has neither form in a generated bundle for %s', async (installer) => {
+  await fc.assert(
     fc.property(arbitrarySoundDesign, fc.constantFrom({}, bankSettings), (drawn, settings) => {
       const design = withTcpChecks({ ...drawn, cluster: { ...drawn.cluster, ...settings } });
       expect(faultsOfFiles(bothDownloads(designWithInstaller(installer, design)))).toEqual([]);
@@ -117,9 +117,9 @@ it.each(installerIds)('has neither form in a generated bundle for %s', (installe
   );
 });
 
-it('has neither form in a generated plan', () => {
+it('has neither form in a generated plan', async () => {
   const reached = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(arbitrarySoundDesign, arbitrarySoundDesign, fc.boolean(), (from, to, hasLoss) => {
       const dead = hasLoss ? from.hosts.slice(-1).map(({ id }) => id) : [];
       const files = planFiles(from, to, dead);

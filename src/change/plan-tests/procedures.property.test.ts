@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildDesignBundle } from '../../bundle/design-bundle.ts';
 import { kubeVipManifest } from '../../bundle/shell/remote.ts';
@@ -36,9 +36,9 @@ const duties: readonly (readonly [command: RegExp, run: RegExp, check: RegExp])[
   ],
 ];
 
-it('includes kube-vip, the endpoint, the labels and CoreDNS in every procedure that needs them', () => {
+it('includes kube-vip, the endpoint, the labels and CoreDNS in every procedure that needs them', async () => {
   const reached = duties.map(() => countCases(2));
-  fc.assert(
+  await fc.assert(
     fc.property(kubeVipDesigns, kubeVipDesigns, (from, to) => {
       const { files } = buildDesignBundle(from, 'en');
       const runbook = files.find(({ path }) => path === 'RUNBOOK.md')?.content ?? '';

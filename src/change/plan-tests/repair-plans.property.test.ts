@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
@@ -46,9 +46,9 @@ const crowded = fc
     return withZonalAddresses(design, 10);
   });
 
-it('no step of a repair’s plan leaves etcd with less tolerance than it had at the start', () => {
+it('no step of a repair’s plan leaves etcd with less tolerance than it had at the start', async () => {
   const replaces = countCases(3);
-  fc.assert(
+  await fc.assert(
     fc.property(crowded, (design) => {
       const index = indexTopology(design);
       for (const repair of runToEnd(advise(index))) {

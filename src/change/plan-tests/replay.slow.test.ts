@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
 import { arbitraryCast, designFromRoles } from '../../testing/generators/cast-design.ts';
@@ -40,9 +40,9 @@ function planAndReplay(from: Topology, to: Topology): number {
   return plan.steps.length;
 }
 
-it('every command of a plan finds what it needs, and every check decides', () => {
+it('every command of a plan finds what it needs, and every check decides', async () => {
   let carriedOut = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(running, running, fc.boolean(), (one, other, ipv6) => {
       const [from, to] = ipv6 ? [inIpv6(one), inIpv6(other)] : [one, other];
       carriedOut += planAndReplay(from, to);
@@ -52,9 +52,9 @@ it('every command of a plan finds what it needs, and every check decides', () =>
   expect(carriedOut).toBeGreaterThan(500);
 });
 
-it('every host can get every other role', () => {
+it('every host can get every other role', async () => {
   let carriedOut = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryCast, arbitraryCast, fc.boolean(), (one, other, shares) => {
       // Uses 8443 if load balancers share hosts with masters, whose API servers have 6443.
       const port = shares ? 8443 : 6443;
@@ -71,13 +71,13 @@ it('every host can get every other role', () => {
   expect(carriedOut).toBeGreaterThan(500);
 });
 
-it('has no step that ends without the API, if the API works before and after the plan', () => {
+it('has no step that ends without the API, if the API works before and after the plan', async () => {
   let handedOver = 0;
   const works = (design: Topology): boolean => {
     const { start, usableMasters, index } = new PlanDraft(design, design, new Set());
     return start.api !== 'unavailable' && usableMasters === index.controlPlanes.length;
   };
-  fc.assert(
+  await fc.assert(
     fc.property(running, running, (from, to) => {
       fc.pre(works(from));
       const { steps, goal } = planChange(from, to);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { countCases } from '../../testing/generators/count-cases.ts';
 import { withAddressesByName } from '../../testing/plans/planned.ts';
@@ -28,10 +28,10 @@ const blocksOf = (items: readonly PlanItem[]): string[] =>
 
 const irreversible = [/kubeadm upgrade apply/, /etcd-install\.sh &&/, /member remove/];
 
-it('saves a snapshot in the block of each point of no return, and no script restores it', () => {
+it('saves a snapshot in the block of each point of no return, and no script restores it', async () => {
   const reached = irreversible.map(() => countCases(3));
   const typed = countCases(3);
-  fc.assert(
+  await fc.assert(
     fc.property(
       designs(['1.33.4', '1.35.2'], ['3.5.32', '3.6.11']),
       designs(['1.35.3', '1.36.2'], ['3.6.14']),

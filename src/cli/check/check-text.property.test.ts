@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { makeDesign, making } from '../../../tools/check/made-designs.ts';
@@ -22,7 +22,7 @@ function goalOf(file: string): unknown {
 
 it('begins with the verdict, hides no rule, and gives only true advice', async () => {
   let advised = 0;
-  const property = fc.asyncProperty(making, fc.constantFrom(...levels), async (steps, level) => {
+  const property = fc.property(making, fc.constantFrom(...levels), async (steps, level) => {
     writeFileSync('a.json', writeDocument(await makeDesign(steps)));
     const json = await runCli('check a.json --format json');
     const { verdict, diagnostics } = JSON.parse(json.out) as Result;

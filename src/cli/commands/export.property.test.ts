@@ -1,5 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { installedDesign } from '../../bundle/documents/installed-design.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -63,7 +63,7 @@ const edits: readonly ((design: Topology) => Topology)[] = [
 it('exits with 1 exactly for an error that is not a value to fill in', async () => {
   const [passing, failing] = [countCases(3), countCases(3)];
   await fc.assert(
-    fc.asyncProperty(designs, flags, async (design, flag) => {
+    fc.property(designs, flags, async (design, flag) => {
       // The files correct the faults of imported configs, so those are no reason to fail.
       const { diagnostics } = undatedCheckOf(installedDesign(indexTopology(design)));
       const isWrong = diagnostics.some(({ severity, isGap }) => severity === 'error' && !isGap);
@@ -78,7 +78,7 @@ it('exits with 1 exactly for an error that is not a value to fill in', async () 
 it('passes diff while it is fresh, and fails it after any edit of the design', async () => {
   const outputs = fc.constantFrom('out', 'out', 'out.zip');
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       designs,
       flags,
       outputs,

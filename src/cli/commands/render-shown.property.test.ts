@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
@@ -40,7 +40,7 @@ async function forAgent(design: Topology, to: string): Promise<Buffer> {
 
 it('puts no value into a Mermaid text that the diagram does not show', async () => {
   await fc.assert(
-    fc.asyncProperty(designs, async (design) => {
+    fc.property(designs, async (design) => {
       writeFileSync('a.json', writeDocument(design));
       for (const view of mermaidViews) {
         const { out } = await runCli(`render a.json --view ${view}`);
@@ -68,7 +68,7 @@ it.each([
   'puts no value into a picture of %s that it does not show',
   async (view, formats, numRuns) => {
     await fc.assert(
-      fc.asyncProperty(designs, async (design) => {
+      fc.property(designs, async (design) => {
         writeFileSync('a.json', writeDocument(design));
         const shown = drawnSvgTexts((await rendered(`--view ${view}`, 'b.svg')).toString());
         for (const format of formats) {
@@ -87,7 +87,7 @@ it.each([
 it.each(['mmd', 'md', 'adoc', 'svg', 'html', 'png', 'pdf', 'drawio'])(
   'finds the ssh user in a %s file with --design',
   async (format) => {
-    const design = fc.sample(designs, 1)[0]!;
+    const design = (await fc.sample(designs, { numRuns: 1 }))[0]!;
     writeFileSync('a.json', writeDocument(design));
     const view = ['mmd', 'md', 'adoc'].includes(format) ? 'cluster' : 'canvas';
     const file = await rendered(`--view ${view} --design`, `c.${format}`);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { clientAddressOf } from '../../design/graph/endpoint-target.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -69,8 +69,8 @@ const applyOffer = (design: Topology, id: string): Topology =>
   changeDesign(design, { apply: [id] }, voice);
 const fastCheckOptions = (numRuns: number) => (process.env['QUORATE_FC_RUNS'] ? {} : { numRuns });
 
-it('writes the same design through every door, and lists each result once', () => {
-  fc.assert(
+it('writes the same design through every door, and lists each result once', async () => {
+  await fc.assert(
     fc.property(designs, (design) => {
       const index = indexTopology(design);
       const repair = bestRepair(index);
@@ -90,9 +90,9 @@ it('writes the same design through every door, and lists each result once', () =
   );
 });
 
-it('keeps the promise of each change, names its cost, and trades nothing', () => {
+it('keeps the promise of each change, names its cost, and trades nothing', async () => {
   const [reached, renumbered] = [countCases(), countCases(2)];
-  fc.assert(
+  await fc.assert(
     fc.property(designs, (design) => {
       const before = indexTopology(design);
       for (const change of runToEnd(recommendedChanges(before))) {
@@ -125,8 +125,8 @@ it('keeps the promise of each change, names its cost, and trades nothing', () =>
   );
 });
 
-it('ends, and never returns to a design', () => {
-  fc.assert(
+it('ends, and never returns to a design', async () => {
+  await fc.assert(
     fc.property(designs, (design) => {
       const seen = [design];
       for (let repair; (repair = bestRepair(indexTopology(seen[0]!)));) {
@@ -140,8 +140,8 @@ it('ends, and never returns to a design', () => {
   );
 });
 
-it('makes the same moves to a green verdict in zones, racks and hypervisors', () => {
-  fc.assert(
+it('makes the same moves to a green verdict in zones, racks and hypervisors', async () => {
+  await fc.assert(
     fc.property(placement, (placed) => {
       const [first, ...others] = kinds.map((kind) => {
         const index = indexTopology(buildPlacedCluster(kind, placed));
@@ -157,10 +157,10 @@ it('makes the same moves to a green verdict in zones, racks and hypervisors', ()
   );
 });
 
-it('adds hosts for a goal only if the result reaches it', () => {
+it('adds hosts for a goal only if the result reaches it', async () => {
   const [grown, missed] = [countCases(2), countCases(2)];
   const inZones = placement.map((each) => buildPlacedCluster('zone', each));
-  fc.assert(
+  await fc.assert(
     fc.property(inZones, fc.constantFrom('zone+host', 'zone'), (design, survive) => {
       const after = indexTopology(changeDesign(design, { survive, apply: ['goal'] }, voice));
       const goal = survivalGoalOf(after.topology.checks);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import { cidrContains } from '../../design/model/network/ip.ts';
@@ -41,14 +41,14 @@ it('keeps a network that the user chose, and that of a running cluster', () => {
     expect(putMasters(design, ['10.96.0.5', '10.96.0.6']).cluster).toEqual(design.cluster);
 });
 
-it('keeps them for addresses that are mistyped one by one, in a command or on the page', () => {
+it('keeps them for addresses that are mistyped one by one, in a command or on the page', async () => {
   const start = putMasters(blankTopology(), ['10.0.0.5', '10.0.0.6', '10.0.0.7']);
   const typo = fc.record({
     at: fc.nat(2),
     network: fc.constantFrom('10.244.0', '10.96.0'),
     isOnPage: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(typo, { minLength: 1, maxLength: 4 }), (typos) => {
       const design = typos.reduce((before, { at, network, isOnPage }) => {
         const { id, name } = before.hosts[at]!;

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { emptyTopology, type Topology } from '../../design/model/topology.ts';
@@ -36,7 +36,7 @@ it('gives the page and the command line the same design for the same list and ch
   );
   const meaning = fc.constantFrom(undefined, null, 'zone', 'hypervisor');
   return fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(row, { maxLength: 5 }),
       meaning,
       fc.boolean(),
@@ -69,7 +69,7 @@ it('is never green if an unused column would make it red, and one answer gives t
     .filter((all) => new Set(all).size > 1 || all[0]!.startsWith('nuc'));
   const reached = countCases();
   return fc.assert(
-    fc.asyncProperty(fc.constantFrom('Node', 'Wo', '所属'), cells, async (head, all) => {
+    fc.property(fc.constantFrom('Node', 'Wo', '所属'), cells, async (head, all) => {
       const truth = await designFromHostList(hostCsvWithColumn('Hypervisor', all));
       fc.pre(verdictColourOf(truth) === 'red');
       const open = await designFromHostList(hostCsvWithColumn(head, all));
@@ -144,7 +144,7 @@ it('asks about a state that is only filled in for the exception', async () => {
 
 it('asks once about any remark that singles out a master', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom('mainboard dead', 'defekt', 'gesto\u0308rt', '主板故障', 'RMA 4711'),
       fc.nat(2),
       async (remark, at) => {
@@ -181,7 +181,7 @@ it.each([2, 3])('gives an answer the same name with %i masters', async (count) =
 
 it('reads a VIP beside a table as it reads its row', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom('API VIP: 10.0.0.9', '- **VIP:** `10.0.0.9:6443`', '虚拟IP：10.0.0.9'),
       fc.constantFrom(',', '\t', '|'),
       fc.boolean(),

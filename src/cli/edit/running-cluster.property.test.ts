@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { isRunningCluster } from '../../design/model/provenance/running-cluster.ts';
@@ -26,7 +26,7 @@ it.each([
   const read = parseTopology(JSON.parse(readFileSync(`${file}.json`, 'utf8')));
   if (!read.ok) throw new Error(`${file} was not imported`);
   const finished = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat(), { minLength: 14, maxLength: 14 }), (choices) => {
       let design = read.topology;
       for (const choice of choices) {

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { domainsOfKind } from '../../design/graph/domains.ts';
 import { domainOfKind, indexTopology } from '../../design/graph/topology-index.ts';
@@ -84,14 +84,14 @@ it('is not green while power domains cross racks, and offers to count them inste
   expect(fatalNames(await designOf(text, 'shared-cell:power:instead-of-rack'))).toEqual(['A']);
 });
 
-it('puts each host into the power domain of its cell, or is not green', () => {
+it('puts each host into the power domain of its cell, or is not green', async () => {
   const row = fc.tuple(
     fc.constantFrom('z1', 'z1', 'z2'),
     fc.constantFrom('r1', 'r2', 'r3'),
     fc.constantFrom('A', 'B', 'C', ''),
   );
   const outcomes = new Set<boolean>();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(row, { minLength: 3, maxLength: 5 }), (rows) => {
       const design = designFromPastedHosts(
         listOf('Zone,Rack,Power', ...rows.map((each) => each.join())),

@@ -1,7 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
@@ -48,7 +48,7 @@ const design = fc.oneof(
 
 it('gives the same hosts on the empty page, over a design and with --start', () =>
   fc.assert(
-    fc.asyncProperty(list, design, async (text, before) => {
+    fc.property(list, design, async (text, before) => {
       const expected = await designFromHostList(text);
       for (const on of [blankTopology(), before]) {
         const after = designFromPastedHosts(text, on);

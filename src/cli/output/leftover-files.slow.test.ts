@@ -1,6 +1,6 @@
 import * as fs from 'node:fs';
 import { dirname } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { checksumOfText, parseChecksumList } from '../../bundle/zip/checksum-list.ts';
 import { installers, type InstallerId } from '../../design/model/control-plane/installer.ts';
@@ -30,7 +30,7 @@ it('leaves exactly the files of a first export, whatever was exported before', a
     flag: fc.constantFrom('--config-files', '--install-scripts'),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(anyExport, { minLength: 3, maxLength: 3 }), async (exports) => {
+    fc.property(fc.array(anyExport, { minLength: 3, maxLength: 3 }), async (exports) => {
       for (const folder of ['reused', 'fresh']) fs.rmSync(folder, { recursive: true, force: true });
       for (const { design, installer, flag } of exports) {
         write('a.json', writeDocument({ ...design, cluster: { ...design.cluster, installer } }));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { languages, renderMessage } from '../model/message.ts';
 import { parseTopology } from '../model/parsing/parse-topology.ts';
@@ -276,11 +276,11 @@ function withUnknownKeys(): Topology {
 }
 
 describe('any sequence of commands', () => {
-  it('keeps the design valid, and undo and redo are exact', () => {
+  it('keeps the design valid, and undo and redo are exact', async () => {
     let applied = 0;
     let refused = 0;
     let unexplained = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(draft, { minLength: 5, maxLength: 40 }), (drafts) => {
         let topology = withUnknownKeys();
         let history = emptyHistory;

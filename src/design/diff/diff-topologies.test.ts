@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
@@ -121,8 +121,8 @@ describe('diffTopologies', () => {
     ]);
   });
 
-  it('finds nothing in equal designs, in any order of keys and lists', () => {
-    fc.assert(
+  it('finds nothing in equal designs, in any order of keys and lists', async () => {
+    await fc.assert(
       fc.property(arbitraryTopology(), (document) => {
         expect(isEmptyDiff(diffTopologies(document, structuredClone(document)))).toBe(true);
         const turned = structuredClone(document);
@@ -135,9 +135,9 @@ describe('diffTopologies', () => {
     );
   });
 
-  it('is symmetrical, and converts one design into the other', () => {
+  it('is symmetrical, and converts one design into the other', async () => {
     const opposite = { added: 'removed', removed: 'added', moved: 'moved', changed: 'changed' };
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryTopology(), arbitraryTopology(), (a, b) => {
         const [there, back] = [diffTopologies(a, b), diffTopologies(b, a)];
         const returned = new Map(
@@ -173,9 +173,9 @@ describe('withRemovedElements', () => {
     expect(withRemovedElements(after, after, diffTopologies(after, after))).toBe(after);
   });
 
-  it('is always valid and contains all of the second design', () => {
+  it('is always valid and contains all of the second design', async () => {
     let ghosts = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryTopology(), arbitraryTopology(), (a, b) => {
         const union = withRemovedElements(a, b, diffTopologies(a, b));
         expect(parseTopology(JSON.parse(JSON.stringify(union))).ok).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../graph/topology-index.ts';
@@ -101,9 +101,9 @@ function shapesOutsideParent({ shapes }: Layout): string[] {
 }
 
 describe('layout', () => {
-  it('never overlaps siblings and keeps children inside, for any stored positions', () => {
+  it('never overlaps siblings and keeps children inside, for any stored positions', async () => {
     for (const withPlacements of [false, true]) {
-      fc.assert(
+      await fc.assert(
         fc.property(someTopology(withPlacements), (topology) => {
           const layout = layoutOf(topology);
           expect(overlappingSiblings(layout)).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { domainChain, indexTopology } from '../graph/topology-index.ts';
@@ -31,8 +31,8 @@ it('keeps the frames of racks if only those of hypervisors make the table too wi
   expect([...kinds]).toEqual(['zone', 'rack']);
 });
 
-it('shows each location of a master or load balancer as a frame, or on a card with room for it', () => {
-  fc.assert(
+it('shows each location of a master or load balancer as a frame, or on a card with room for it', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 3, max: 9 }),
       fc.integer({ min: 1, max: 4 }),

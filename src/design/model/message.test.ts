@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   addTranslations,
@@ -62,8 +62,8 @@ describe('renderMessage', () => {
     expect([1, 2].map(apply)).toEqual(['Apply one row', 'Apply 2 rows']);
   });
 
-  it('never treats data as a template or replacement pattern', () => {
-    fc.assert(
+  it('never treats data as a template or replacement pattern', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(fc.string(), fc.constantFrom('{count}', '$&', '$1', "$'", '{name}', '$$')),
         (name) => {

@@ -1,5 +1,5 @@
 import { base64urlnopad } from '@scure/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { publishableDesign } from '../model/secrets/publishable-design.ts';
@@ -22,8 +22,8 @@ function encodeText(text: string): string {
 }
 
 describe('encodeTopology', () => {
-  it('restores any design exactly, apart from its secrets', () => {
-    fc.assert(
+  it('restores any design exactly, apart from its secrets', async () => {
+    await fc.assert(
       fc.property(arbitraryTopology(), (topology) => {
         const word = encodeTopology(topology);
         expect(word).toMatch(/^quorate1:[\w-]+$/);
@@ -60,8 +60,8 @@ describe('readEncodedTopology', () => {
     expect(errorText(encodeText('{}'))).toMatch(/^The link: /);
   });
 
-  it('never throws for a damaged text', () => {
-    fc.assert(
+  it('never throws for a damaged text', async () => {
+    await fc.assert(
       fc.property(fc.nat(word.length), fc.string(), (at, other) => {
         const bent = word.slice(0, at) + other + word.slice(at + 1);
         expect(() => readEncodedTopology(bent, 'x')).not.toThrow();

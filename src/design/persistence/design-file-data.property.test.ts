@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
 import { emptyTopology } from '../model/topology.ts';
@@ -13,8 +13,8 @@ function filledValues(value: unknown, path = ''): string[] {
   return Object.entries(value).flatMap(([key, item]) => filledValues(item, `${path}.${key}`));
 }
 
-it('reads as the same design as the canonical text, and omits no value that is not empty', () => {
-  fc.assert(
+it('reads as the same design as the canonical text, and omits no value that is not empty', async () => {
+  await fc.assert(
     fc.property(arbitraryTopology(), (design) => {
       const canonical = writeDocument(design);
       const read = parseStoredDesign(designJsonText(design));

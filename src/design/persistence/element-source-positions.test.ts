@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 import { describe, expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
@@ -69,7 +69,7 @@ describe('elementSourcePositions', () => {
 });
 
 describe('sourcePositionTree', () => {
-  it('contains every value of a JSON text, in any layout', () => {
+  it('contains every value of a JSON text, in any layout', async () => {
     const holds = (text: string, node: SourceNode | undefined, value: unknown): void => {
       expect(JSON.parse(text.slice(node?.start, node?.end))).toEqual(value);
       if (typeof value !== 'object' || value === null) return;
@@ -78,7 +78,7 @@ describe('sourcePositionTree', () => {
         holds(text, node?.children.get(list ? Number(key) : key), item);
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.constantFrom(0, 2, '\t'), (value, space) => {
         const text = JSON.stringify({ value }, null, space);
         // Compare with the parsed text and not with `value`, because `JSON.stringify` turns -0 into
@@ -88,9 +88,9 @@ describe('sourcePositionTree', () => {
     );
   });
 
-  it('finds every element of any design', () => {
+  it('finds every element of any design', async () => {
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryTopology(), fc.boolean(), (any, yaml) => {
         const text = yaml ? stringify(any) : writeDocument(any);
         const places = elementSourcePositions(text);

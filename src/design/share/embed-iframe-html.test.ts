@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { embedIframeHtml } from './embed-iframe-html.ts';
 
@@ -18,8 +18,8 @@ describe('embed code', () => {
     );
   });
 
-  it('treats a name as text, whatever it contains', () => {
-    fc.assert(
+  it('treats a name as text, whatever it contains', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { zipWithFalseSize } from '../../testing/imports/zip-with-false-size.ts';
@@ -23,8 +23,8 @@ function errorText(bytes: Uint8Array): string {
 }
 
 describe('exporting many designs as one zip', () => {
-  it('restores them unchanged, whatever their names', () => {
-    fc.assert(
+  it('restores them unchanged, whatever their names', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.string({ unit: 'grapheme', maxLength: 30 }), { minLength: 1 }),
         (names) => {
@@ -132,9 +132,9 @@ describe('a zip from another source', () => {
     expect(errorText(zipWithFalseSize({ 'topology.json': large }))).toContain('{one} MB');
   });
 
-  it('never throws, for any bytes', () => {
+  it('never throws, for any bytes', async () => {
     const whole = writeLibraryZip([design(1)]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(whole.length - 1), fc.integer({ min: 0, max: 255 }), (at, byte) => {
         const bytes = whole.slice();
         bytes[at] = byte;

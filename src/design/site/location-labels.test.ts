@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../graph/topology-index.ts';
@@ -24,9 +24,9 @@ it.each([
   expect(labelsOfZones(zones.split(',')).join()).toBe(labels);
 });
 
-it('gives no label twice, and none that depends on other zones or their order', () => {
+it('gives no label twice, and none that depends on other zones or their order', async () => {
   const zones = ['亦庄', '通州', '北京A', '上海A', 'a', 'a-2', 'zone', '2', '顺义=a', '廊坊=lf'];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray(zones, { minLength: 2 }), (chosen) => {
       const labels = labelsOfZones(chosen);
       const given = labels.filter((each) => each !== undefined);

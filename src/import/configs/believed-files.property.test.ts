@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -37,7 +37,7 @@ const formats = {
 
 it('gives a VIP only to the masters whose config has it, in the subnet that they state', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(...Object.values(formats)),
       fc.subarray([1, 2, 3], { minLength: 1 }),
       fc.constantFrom(16, 20, 22),

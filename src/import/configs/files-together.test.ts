@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { kubeVipWithoutFailover } from '../../design/model/releases/installers.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
@@ -33,7 +33,7 @@ it('judges the founder, each certificate and keepalived from the files of all se
   });
   const [sound, unsound] = [countCases(2), countCases()];
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom('k3s', 'rke2'),
       fc.tuple(server, server, server),
       fc.boolean(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildBundle } from '../../bundle/bundle.ts';
@@ -33,7 +33,7 @@ const spoilt = fc
 
 it('any config files give a valid design or a reason', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(spoilt, { minLength: 1, maxLength: 4 }), async (given) => {
+    fc.property(fc.array(spoilt, { minLength: 1, maxLength: 4 }), async (given) => {
       const { result } = await importConfigs(given);
       fc.pre(result.ok);
       const kept: unknown = JSON.parse(JSON.stringify(result.design.topology));

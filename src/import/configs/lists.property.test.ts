@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -40,7 +40,7 @@ const lists: readonly ((count: number, name: (n: number) => string) => Record<st
 
 it('never has more masters than the cluster, however its files name them', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 1, max: 5 }),
       fc.array(fc.constantFrom(undefined, 'real', 'own'), {
         minLength: lists.length,
@@ -63,7 +63,7 @@ it('never has more masters than the cluster, however its files name them', () =>
 
 it('has each master that a file mentions, or is incomplete', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 1, max: 4 }),
       fc.constantFrom(
         (all: string[]) => `MASTERS="${all.join(' ')}"\n`,
@@ -85,7 +85,7 @@ it('has each master that a file mentions, or is incomplete', () =>
 
 it('calls no design incomplete that is read from all files of its hosts', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(1, 3, 5),
       fc.integer({ min: 2, max: 3 }),
       async (masters, balancers) => {
@@ -120,7 +120,7 @@ it('gives an imported list the hosts, roles and locations of a pasted one', () =
       .toSorted();
   };
   return fc.assert(
-    fc.asyncProperty(fc.array(row, { minLength: 1, maxLength: 6 }), async (rows) => {
+    fc.property(fc.array(row, { minLength: 1, maxLength: 6 }), async (rows) => {
       const all = [['master', 'zone-c'], ...rows];
       const text = `name,ip,role,zone\n${all.map((cells, at) => `h-${at},${masterAddress(at)},${cells.join()}\n`).join('')}`;
       const pasted = applyHostRows(topology().build(), text);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { runToEnd } from '../../design/model/utils/run-to-end.ts';
@@ -32,7 +32,7 @@ it('loses no server or member that has the name of another', async () => {
   const name = fc.constantFrom('a', 'b', 'c', 'd');
   const [shared, own] = [countCases(), countCases(2)];
   await fc.assert(
-    fc.asyncProperty(fc.tuple(name, name, name), async (names) => {
+    fc.property(fc.tuple(name, name, name), async (names) => {
       const twice = [...new Set(names.filter((each, at) => names.indexOf(each) < at))];
       (twice.length > 0 ? shared : own)(names);
       const files = {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
 import { bankDesign } from '../../testing/designs/bank-design.ts';
@@ -105,14 +105,14 @@ const inventoryIds = ['kubespray', 'kubekey', 'kubeasz'] as const;
 const node = ['control-plane', 'worker'];
 
 describe('exported files give the same design when imported', () => {
-  it('kubeadm and the inventories', () => {
+  it('kubeadm and the inventories', async () => {
     const tools = [
       ['kubeadm', /kubeadm\/(?:init|join|join-worker)\.yaml$/],
       ['kubespray', /tools\/kubespray\//],
       ['kubekey', /tools\/kubekey\//],
       ['kubeasz', /tools\/kubeasz\//, 'kubernetesVersion', 'podSubnets', 'placements'],
     ] as const;
-    fc.assert(
+    await fc.assert(
       fc.property(addressed, (design) => {
         const { cluster } = design;
         const placement = design.etcdClusters[0]?.placement;

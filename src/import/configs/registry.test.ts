@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { importConfigs, isConfig } from './read-configs.ts';
 import { configReaders } from './registry.ts';
@@ -44,7 +44,7 @@ const confused = fc
 
 it('reads any text, or says why not', async () => {
   await fc.assert(
-    fc.asyncProperty(confused, confused, async (text, other) => {
+    fc.property(confused, confused, async (text, other) => {
       for (const reader of configReaders) {
         expect(typeof reader.canRead(text, 'a')).toBe('boolean');
         const readings =

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
@@ -37,7 +37,7 @@ describe('the address that a node dials', () => {
     const address = fc.constantFrom('10.0.0.12', '10.0.0.12', '10.0.0.100', '127.0.0.1');
     const counts = { green: countCases(2), amber: countCases(2), red: countCases(2) };
     await fc.assert(
-      fc.asyncProperty(way, way, address, address, async (one, other, first, second) => {
+      fc.property(way, way, address, address, async (one, other, first, second) => {
         const { topology, leftOut } = await importFiles({
           ...cluster,
           ...one('m1', '10.0.0.11'),

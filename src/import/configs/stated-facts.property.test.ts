@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { etcdAccessOf, indexTopology } from '../../design/graph/topology-index.ts';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imports/imported.ts';
@@ -27,7 +27,7 @@ const etcdPod = (n: number, peers: readonly number[], more: readonly string[]) =
 
 it('connects each API server to the etcd members that it names', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.subarray(three, { minLength: 1 }), { minLength: 3, maxLength: 3 }),
       fc.boolean(),
       async (named, usesLoopback) => {
@@ -72,7 +72,7 @@ it('blames the only etcd member in use, and not the kube-vip that fails with it'
 
 it('accepts a shorter list of members only if the others joined later', () =>
   fc.assert(
-    fc.asyncProperty(fc.integer({ min: 3, max: 5 }), fc.boolean(), async (count, haveJoined) => {
+    fc.property(fc.integer({ min: 3, max: 5 }), fc.boolean(), async (count, haveJoined) => {
       const all = Array.from({ length: count }, (_, at) => at + 1);
       const files = all.map((n) =>
         etcdPod(n, all.slice(0, n), haveJoined && n > 1 ? ['initial-cluster-state=existing'] : []),
@@ -126,7 +126,7 @@ const labelledPods = (hosts: readonly number[]): Record<string, string> =>
 
 it('takes etcd pods for stacked only if they are on the masters, whichever file names these', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(three, [4, 5, 6], [4, 5, 6, 7, 8]),
       fc.subarray(['hosts.ini', 'haproxy.cfg', 'kube-apiserver.yaml'], { minLength: 1 }),
       async (hosts, given) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
@@ -54,7 +54,7 @@ it('counts each load balancer that cannot serve the VIP, and advises no other de
     });
   const reached = countCases();
   await fc.assert(
-    fc.asyncProperty(kind, kind, async (first, second) => {
+    fc.property(kind, kind, async (first, second) => {
       const wrong = [first, second].filter((each) => each !== 'right');
       fc.pre(wrong.length > 0);
       reached([first, second]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { renderMessage } from '../../design/model/message.ts';
@@ -123,7 +123,7 @@ describe('corrections of an import', () => {
     }
   });
 
-  it('gives a valid design for any corrections', () => {
+  it('gives a valid design for any corrections', async () => {
     const node = fc.constantFrom('lb', 'm1', 'm2', 'a', 'b', 'e', 'x', 'none', '__proto__');
     const correction = fc.record(
       {
@@ -135,7 +135,7 @@ describe('corrections of an import', () => {
       },
       { requiredKeys: ['node'] },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(correction, { maxLength: 8 }), (corrections) => {
         const { design } = readFlowchart(chart, 'any', corrections);
         expect(parseTopology(design.topology)).toMatchObject({ ok: true });

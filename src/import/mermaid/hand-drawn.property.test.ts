@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { countCases } from '../../testing/generators/count-cases.ts';
 import { importOutcome, openText } from '../../testing/imports/opened-text.ts';
@@ -56,7 +56,7 @@ const outcomeOf = async (sketch: Sketch) => importOutcome(await openText(draw(sk
 it('loses or invents no master, and no etcd member among plain shapes', async () => {
   const reached = countCases(15);
   await fc.assert(
-    fc.asyncProperty(sketches, async (sketch) => {
+    fc.property(sketches, async (sketch) => {
       const { hosts, masters, voters } = await outcomeOf(sketch);
       expect(masters).toBe(sketch.stacked);
       // As many witnesses without an address may be second shapes of the stacked members.
@@ -72,7 +72,7 @@ it('loses or invents no master, and no etcd member among plain shapes', async ()
 
 it('gives no vote to a shape that has none', async () => {
   await fc.assert(
-    fc.asyncProperty(sketches, async (sketch) => {
+    fc.property(sketches, async (sketch) => {
       const { voters, verdict } = await outcomeOf(sketch);
       const members = sketch.stacked + sketch.witnesses;
       expect(voters[0]).toBeLessThanOrEqual(members);
@@ -101,7 +101,7 @@ it('asks for a confirmation, whatever the labels are', async () => {
   const forms = fc.constantFrom('N P', 'P N', 'N P fd00::3', 'N<br/>P', 'P<br/>N', 'N + P');
   const lines = fc.constantFrom('v --> M', 'v --> a & b', 'v --> a & b & c');
   await fc.assert(
-    fc.asyncProperty(names, programs, forms, lines, async (name, program, form, line) => {
+    fc.property(names, programs, forms, lines, async (name, program, form, line) => {
       const named = (n: number): string => name.replace('#', `${n}`);
       const third = form.replace('P', program).replace('N', named(3));
       const shapes = `a["${named(1)}"] & b["${named(2)}"] & c["${third}"]`;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../../testing/generators/awkward-text.ts';
 import { parseTopology } from '../../design/model/parsing/parse-topology.ts';
@@ -42,8 +42,8 @@ describe('any flowchart', () => {
     ),
   });
 
-  it('gives a valid design or a refusal, and never throws', () => {
-    fc.assert(
+  it('gives a valid design or a refusal, and never throws', async () => {
+    await fc.assert(
       fc.property(chart, (flowchart) => {
         const read = readFlowchart(flowchart, 'any');
         fc.pre(read.ok);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import { devicesIn } from '../../design/model/load-balancing/devices.ts';
@@ -174,7 +174,7 @@ it('gives each row an element or an entry of “Not confirmed”', async () => {
   ];
   const reached = countCases(20);
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.constantFrom(...shapes), { minLength: 1, maxLength: 4 }),
       async (chosen) => {
         const keys = chosen.map((_, at) => [`qq${'abcd'[at]}`, `10.0.0.${at + 50}`] as const);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { importedAndPasted } from '../../testing/imports/both-builders.ts';
 
@@ -106,7 +106,7 @@ describe('a role cell with further words', () => {
     );
     const names = fc.constantFrom('tower', 'node9', 'master9', 'etcd9', 'lb9');
     return fc.assert(
-      fc.asyncProperty(wanted, cells, names, async ({ word, list }, cellWith, name) => {
+      fc.property(wanted, cells, names, async ({ word, list }, cellWith, name) => {
         const text = listOf('m1,master', 'e1,etcd', `${name},${cellWith(word)}`);
         for (const design of await importedAndPasted(text)) {
           // Each entry has the row's name or its address.

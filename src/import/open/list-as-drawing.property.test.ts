@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
@@ -20,7 +20,7 @@ const lists = fc.record({
 
 it('keeps the software and the name of the VIP, and sorts racks, however a list arrives', async () => {
   await fc.assert(
-    fc.asyncProperty(lists, async ({ role, vip, racks, before }) => {
+    fc.property(lists, async ({ role, vip, racks, before }) => {
       const text = [
         'name,ip,role,rack',
         `${vip},10.0.0.9,vip,`,
@@ -57,7 +57,7 @@ const serverLists = fc.record({
 
 it('reads agents as workers, and servers as masters unless the list has masters', async () => {
   await fc.assert(
-    fc.asyncProperty(serverLists, async ({ server, agents, hasMaster, hasHead, separator }) => {
+    fc.property(serverLists, async ({ server, agents, hasMaster, hasHead, separator }) => {
       const roles = [server, server, ...Array.from({ length: agents }, () => 'agent')];
       if (hasMaster) roles.push('master');
       const rows = roles.map((role, n) => [`s${n}`, `10.1.0.1${n}`, role]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { planTablePaste } from '../../design/commands/table/plan-table.ts';
 import { readTable } from '../../design/commands/table/read-table.ts';
@@ -23,7 +23,7 @@ const threeLines = (form: string) => ['1', '2', '3'].map((at) => form.replaceAll
 
 it('keeps the headings of notes, whatever else the notes say', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom('%:', '## %', '**%**', '%', '=== % ===', '%\n-----', '% (basement):'),
       bullets,
       hostLineForms,
@@ -68,7 +68,7 @@ const listForms = fc.oneof(
 
 it('asks about a sentence above or below a list of any form', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       listForms,
       fc.constantFrom(
         'All three are VMs on the old Dell.',
@@ -95,7 +95,7 @@ it('asks about a sentence above or below a list of any form', async () => {
 
 it('neither asks about a title nor stores a password from a note', async () => {
   await fc.assert(
-    fc.asyncProperty(listForms, async (lines) => {
+    fc.property(listForms, async (lines) => {
       const text = lines.join('\n');
       expect(designFromPastedHosts(`Office cluster\n\n${text}`)).toEqual(
         designFromPastedHosts(text),
@@ -109,19 +109,15 @@ it('neither asks about a title nor stores a password from a note', async () => {
 
 it('gives the same design if a list is pasted twice, at once or after Apply', async () => {
   await fc.assert(
-    fc.asyncProperty(
-      listForms,
-      fc.constantFrom('', '\n', '\nvip 10.0.0.9\n'),
-      async (lines, end) => {
-        const text = lines.join('\n') + end;
-        const design = designFromPastedHosts(text);
-        expect(designFromPastedHosts(text + text)).toEqual(design);
-        const reading = readTable(text);
-        const plan =
-          reading.ok && planTablePaste(design, parseHostList(reading.table, {}, design).rows);
-        expect(plan && plan.after).toBe(design);
-      },
-    ),
+    fc.property(listForms, fc.constantFrom('', '\n', '\nvip 10.0.0.9\n'), async (lines, end) => {
+      const text = lines.join('\n') + end;
+      const design = designFromPastedHosts(text);
+      expect(designFromPastedHosts(text + text)).toEqual(design);
+      const reading = readTable(text);
+      const plan =
+        reading.ok && planTablePaste(design, parseHostList(reading.table, {}, design).rows);
+      expect(plan && plan.after).toBe(design);
+    }),
   );
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { nextSketchStep } from '../../design/commands/layers/sketch-steps.ts';
 import { elementsToTsv } from '../../design/commands/table/write-rows.ts';
@@ -17,9 +17,9 @@ import { runCommands } from '../../testing/edits/run-commands.ts';
 
 const empty = blankTopology();
 
-it('uses a column of sites, or keeps it open until the user gives it a meaning', () => {
+it('uses a column of sites, or keeps it open until the user gives it a meaning', async () => {
   const sites = fc.array(fc.constantFrom('Leeds', 'York', 'Hull'), { minLength: 3, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('location', 'Room', 'Standort', 'Where'), sites, (head, all) => {
       const masters = all.map((site, at) => `m${at},master,${site}\n`).join('');
       const text = `host,role,${head}\n${masters}w1,worker,Leeds\nw2,worker,York`;
@@ -132,10 +132,10 @@ it('does not forget a column whose hosts the import has renamed', async () => {
   expect(JSON.stringify(checks)).toContain('"Wo"');
 });
 
-it('splits aligned columns, also where the longest cell leaves only one space', () => {
+it('splits aligned columns, also where the longest cell leaves only one space', async () => {
   const name = fc.stringMatching(/^cp-[a-z]{0,8}\d$/);
   const row = fc.tuple(name, fc.constantFrom('Running', 'Off'), fc.constantFrom('HV01', 'HV02'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(row, { minLength: 2, selector: ([each]) => each }), (rows) => {
       const heads = ['Name', 'State', 'ComputerName'];
       const all = [heads, heads.map((head) => '-'.repeat(head.length)), ...rows];

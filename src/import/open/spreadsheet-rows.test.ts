@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readTable } from '../../design/commands/table/read-table.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -27,7 +27,7 @@ function tableOf(text: string) {
   return reading.table;
 }
 
-it('keeps the columns of rows from a spreadsheet, whatever spaces their cells have', () => {
+it('keeps the columns of rows from a spreadsheet, whatever spaces their cells have', async () => {
   const role = fc.constantFrom(
     'haproxy + keepalived',
     'master, etcd',
@@ -39,7 +39,7 @@ it('keeps the columns of rows from a spreadsheet, whatever spaces their cells ha
   );
   const remark = fc.constantFrom('', '\n\nVIP 192.168.20.10 (keepalived), gateway 192.168.20.1');
   const title = fc.constantFrom('', '# Server room, production\n');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(role, { minLength: 3, maxLength: 9 }), title, remark, (roles, a, z) => {
       const rows = roles.map((each, at) => row(`srv0${at + 1}`, 21 + at, each, (at % 3) + 1));
       const { fields, rows: read } = tableOf(a + copied(rows) + z);
@@ -73,7 +73,7 @@ it('keeps the hosts of a location together in any form of list, or says so', asy
     'haproxy + keepalived',
   );
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(role, { minLength: 3, maxLength: 3 }),
       fc.constantFrom('R%', 'Rack %', 'New Hall%'),
       fc.nat(rowForms.length - 1),
@@ -104,7 +104,7 @@ it('keeps the hosts of a location together in any form of list, or says so', asy
   );
 });
 
-it('reads an aligned table in which the longest cell of a column has only one space after it', () => {
+it('reads an aligned table in which the longest cell of a column has only one space after it', async () => {
   const rows = [
     ['name', 'ip', 'role', 'zone'],
     ['m1', '10.0.0.1', 'master', 'dc1'],
@@ -114,7 +114,7 @@ it('reads an aligned table in which the longest cell of a column has only one sp
     ['api', '10.0.0.9', 'vip', ''],
   ];
   const gap = fc.integer({ min: 1, max: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.tuple(gap, gap, gap), (gaps) => {
       const lines = rows.map((cells) =>
         cells.map((cell, at) => cell.padEnd(rows[3]![at]!.length + (gaps[at] ?? 0))).join(''),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -107,7 +107,7 @@ function canApplyChange(
 it('is silent after an installation, and names each change by hand', async () => {
   const picks = fc.array(fc.noBias(fc.nat(999)), { minLength: 3, maxLength: 3 });
   await fc.assert(
-    fc.asyncProperty(arbitrarySoundDesign, picks, async (design, picked) => {
+    fc.property(arbitrarySoundDesign, picks, async (design, picked) => {
       const hosts = new FolderHosts();
       try {
         const site = hosts.install(design);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { buildDistributionFiles } from '../../bundle/bundle.ts';
@@ -62,7 +62,7 @@ describe.each(['k3s', 'rke2'] as const)('a running cluster of %s', (id) => {
 
   it('exports exactly its shared values, also after a switch of the installer and back', async () => {
     await fc.assert(
-      fc.asyncProperty(clusters, async ({ keys, files }) => {
+      fc.property(clusters, async ({ keys, files }) => {
         const { topology, leftOut } = await importFiles(files);
         expect(leftOut).toEqual([]);
         expect(JSON.stringify(topology)).not.toContain('hunter2');
@@ -87,7 +87,7 @@ describe.each(['k3s', 'rke2'] as const)('a running cluster of %s', (id) => {
       'kube-apiserver-arg: [event-ttl=9h]',
     );
     await fc.assert(
-      fc.asyncProperty(clusters, edits, async ({ files }, edit) => {
+      fc.property(clusters, edits, async ({ files }, edit) => {
         const { topology } = await importFiles(files);
         expect(await differences(topology, files)).toEqual([]);
         expect(await differences(topology, exportedFiles(topology))).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
@@ -91,7 +91,7 @@ it.each([
   });
   const reached = countCases(6);
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...cases), fc.boolean(), async (each, isRemoved) => {
+    fc.property(fc.constantFrom(...cases), fc.boolean(), async (each, isRemoved) => {
       const folder = `running/${each.name}`;
       const line = isRemoved ? '' : `stopped ${each.process}\n`;
       // Edits the record in collect.sh's format, because running the script for each case would

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planChange } from '../../change/make-plan.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -33,13 +33,13 @@ it('a template states no prefix, and its example subnet gives none', () => {
   expect(new Set(designs.flatMap(writtenPrefixes))).toEqual(new Set(['32']));
 });
 
-it('the verdict is the same without a prefix, with /24 and with /32', () => {
+it('the verdict is the same without a prefix, with /24 and with /32', async () => {
   const colourOf = (design: Topology) => judge(indexTopology(design)).colour;
   const designs = fc.oneof(
     fc.constantFrom(...templates).map(({ build }) => build()),
     arbitrarySoundDesign,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(designs, fc.nat(), fc.boolean(), (whole, stray, hasSubnets) => {
       const design = structuredClone(whole);
       fc.pre(design.endpoints.some((each) => each.kind === 'vip' && each.address.includes('.')));

@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { detailLevels, groupings, viewIds } from '../../design/model/topology.ts';
@@ -50,7 +50,7 @@ const ofOtherVersion = (text: string): string => text.replace(/(?<=-drawn:)\w+/,
 
 it('reproduces the drawing of each text that it writes', () =>
   fc.assert(
-    fc.asyncProperty(exportedText, async (write) => {
+    fc.property(exportedText, async (write) => {
       const { embedded, drawn, checksums } = await write();
       const again = drawView(indexTopology(embedded), drawn!.view, drawn!.options);
       expect(drawingChecksum(again.text)).toBe(checksums?.drawing);
@@ -60,7 +60,7 @@ it('reproduces the drawing of each text that it writes', () =>
 
 it('opens a text of another version while it is unedited, and refuses any edit', () =>
   fc.assert(
-    fc.asyncProperty(exportedText, async (write) => {
+    fc.property(exportedText, async (write) => {
       const { text, embedded } = await write();
       const copied = ofOtherVersion(text).replaceAll('\n', ' \r\n');
       const { result } = await openText(copied);
@@ -73,7 +73,7 @@ it('opens a text of another version while it is unedited, and refuses any edit',
 
 it('refuses no unedited text that has no checksums', () =>
   fc.assert(
-    fc.asyncProperty(exportedText, async (write) => {
+    fc.property(exportedText, async (write) => {
       const { text, embedded } = await write();
       const old = text.replace(/^.*-drawn:.*\n/m, '').replace(/(?<=-view:[\w-]+,)\w+/, 'other');
       const { result, needsChoice } = await openText(old);

@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   arbitraryDesign,
@@ -121,7 +121,7 @@ const anyView = fc.constantFrom(...viewIds);
 
 it('gives no commands for an unchanged text', async () => {
   await fc.assert(
-    fc.asyncProperty(design, anyView, async (topology, view) => {
+    fc.property(design, anyView, async (topology, view) => {
       const text = await drawAndParseView(topology, view);
       const again = reconcileTextEdits(
         topology,
@@ -137,7 +137,7 @@ it('gives no commands for an unchanged text', async () => {
 
 it('renames the element of a label, and nothing else', async () => {
   await fc.assert(
-    fc.asyncProperty(design, anyView, fc.nat(), async (topology, view, pick) => {
+    fc.property(design, anyView, fc.nat(), async (topology, view, pick) => {
       const text = await drawAndParseView(topology, view);
       const shapes = editableShapes(text).filter(({ meaning }) => meaning.names.length > 0);
       const shape = shapes[pick % Math.max(1, shapes.length)];
@@ -167,7 +167,7 @@ it('renames the element of a label, and nothing else', async () => {
 
 it('removes elements that are missing in the text, with their contents', async () => {
   await fc.assert(
-    fc.asyncProperty(design, anyView, fc.nat(), async (topology, view, pick) => {
+    fc.property(design, anyView, fc.nat(), async (topology, view, pick) => {
       const text = await drawAndParseView(topology, view);
       const shapes = editableShapes(text);
       const shape = shapes[pick % Math.max(1, shapes.length)];
@@ -199,7 +199,7 @@ it('removes elements that are missing in the text, with their contents', async (
 
 it('moves hosts and domains to their location in the text', async () => {
   await fc.assert(
-    fc.asyncProperty(design, fc.nat(), fc.nat(), async (topology, pick, place) => {
+    fc.property(design, fc.nat(), fc.nat(), async (topology, pick, place) => {
       const view = 'failure-domains';
       const text = await drawAndParseView(topology, view);
       const index = indexTopology(topology);
@@ -245,7 +245,7 @@ it('moves hosts and domains to their location in the text', async () => {
 
 it('adds and removes links to match the text, or says why not', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       design,
       anyView,
       fc.array(fc.record({ a: fc.nat(), b: fc.nat(), dotted: fc.boolean() }), { maxLength: 2 }),
@@ -282,7 +282,7 @@ it('adds and removes links to match the text, or says why not', async () => {
 
 it('reverts an edit of the design if the text is reverted', async () => {
   await fc.assert(
-    fc.asyncProperty(design, anyView, fc.nat(), fc.nat(5), async (topology, view, pick, kind) => {
+    fc.property(design, anyView, fc.nat(), fc.nat(5), async (topology, view, pick, kind) => {
       const nth = <T>(list: readonly T[]): T | undefined => list[pick % Math.max(1, list.length)];
       const { components, links, hosts } = topology;
       const commands: (Command | undefined)[] = [

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fitDrawingToFrame, zoomView } from './view.ts';
 
 describe('embedded view', () => {
-  it('shows the whole drawing at first', () => {
+  it('shows the whole drawing at first', async () => {
     const side = fc.integer({ min: 1, max: 5000 });
-    fc.assert(
+    await fc.assert(
       fc.property(side, side, (width, height) => {
         const view = fitDrawingToFrame({ width, height }, { width: 800, height: 500 });
         expect(view.scale).toBeLessThanOrEqual(1);

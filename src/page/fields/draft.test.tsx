@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { act, useState, type ReactElement } from 'react';
 import { describe, expect, it, vi } from 'vitest';
 import { message, renderOnPage } from '../../design/model/message.ts';
@@ -50,7 +50,7 @@ describe('a draft', () => {
     undo: () => press(input(), 'z', { ctrlKey: true }),
   };
 
-  it('changes the design once with the whole text, or not at all, and never vanishes unasked', () => {
+  it('changes the design once with the whole text, or not at all, and never vanishes unasked', async () => {
     show(<NameField />);
     const ending = fc.constantFrom(...(Object.keys(endings) as (keyof typeof endings)[]));
     const edits = fc.property(fc.stringMatching(/^x[ab !]{0,5}$/), ending, (text, how) => {
@@ -68,7 +68,7 @@ describe('a draft', () => {
       expect(page.document.getState().history.past).toHaveLength(isWritten ? 1 : 0);
       expect(input().value).toBe(isDiscarded ? 'old' : isWritten ? text.trim() : text);
     });
-    fc.assert(edits, { seed: 1, numRuns: 80 });
+    await fc.assert(edits, { seed: 1, numRuns: 80 });
   });
 
   it('is quoted in a toast, and not written, if another design opens', () => {

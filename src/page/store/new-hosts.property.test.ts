@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Command } from '../../design/commands/command.ts';
 import { planGrowLayer } from '../../design/commands/layers/count-layer.ts';
@@ -115,9 +115,9 @@ function hostsAddedBy(
   }));
 }
 
-it('gives each new host a neutral name, or a suggested one with the code of its own zone', () => {
+it('gives each new host a neutral name, or a suggested one with the code of its own zone', async () => {
   const reached = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(designs, steps, ({ design, codes }, edits) => {
       for (const { host, after, zone } of hostsAddedBy(design, edits)) {
         if (isNeutralName(host.name)) continue;
@@ -133,10 +133,10 @@ it('gives each new host a neutral name, or a suggested one with the code of its 
   );
 });
 
-it('gives no new host an address of another zone in a cloud with zonal subnets', () => {
+it('gives no new host an address of another zone in a cloud with zonal subnets', async () => {
   const reached = countCases();
   const inCloud = designs.filter(({ design }) => hasZonalSubnets(design.cluster));
-  fc.assert(
+  await fc.assert(
     fc.property(inCloud, steps, ({ design }, edits) => {
       for (const { host, zone } of hostsAddedBy(design, edits)) {
         expect(host.addresses.filter((each) => !each.startsWith(`10.20.${zone}.`))).toEqual([]);

@@ -13,6 +13,7 @@ it.each([
 ])('describes a button unless it repeats the name: %s', (content, description) => {
   page = mount(
     <TooltipProvider>
+      <input aria-label="Name" />
       <Tooltip content={content}>
         <button type="button" aria-label="Undo" />
       </Tooltip>
@@ -20,6 +21,7 @@ it.each([
   );
   const button = page.get('button');
   vi.spyOn(button, 'matches').mockReturnValue(true);
+  page.get('input').focus();
   act(() => button.focus());
   expect(button.getAttribute('aria-describedby')).toEqual(description);
 });

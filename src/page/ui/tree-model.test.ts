@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { treeIntentOfKey, visibleRows, type TreeNode } from './tree-model.ts';
 
@@ -66,12 +66,12 @@ const { forest } = fc.letrec<{ forest: TreeNode[]; node: TreeNode }>((tie) => ({
   ),
 }));
 
-it('never walks out of a tree, whatever keys are pressed', () => {
+it('never walks out of a tree, whatever keys are pressed', async () => {
   const keys = fc.array(
     fc.constantFrom('ArrowDown', 'ArrowUp', 'ArrowRight', 'ArrowLeft', 'Home', 'End', '*'),
     { minLength: 1, maxLength: 40 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(forest, keys, (nodes, pressed) => {
       fc.pre(nodes.length > 0);
       const expanded = new Set<string>();

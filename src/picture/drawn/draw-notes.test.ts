@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { containsPoint, rectsOverlap } from '../../design/layout/rect.ts';
@@ -57,10 +57,10 @@ it('leaves out notes that are not wanted or whose owner is not shown, and masks 
   expect(svgMarkup(draw(leaking).picture)).not.toContain('abc123');
 });
 
-it('draws every note inside the picture, over no card and no other note, and as text', () => {
+it('draws every note inside the picture, over no card and no other note, and as text', async () => {
   const designs = Object.values(pictureDesigns).filter(({ design }) => design.hosts.length > 0);
   const text = fc.oneof(awkwardText(), fc.lorem({ maxCount: 40 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...designs), arbitraryNotes(text), ({ design }, withNotes) => {
       const { notes, table, picture } = draw(withNotes(design));
       const cards = [...table.endpoints, ...table.rows.flatMap((row) => row.cards)];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryDesign } from '../../testing/generators/arbitrary-design.ts';
 import { withImportedVariants } from '../../testing/generators/arbitrary-installer.ts';
@@ -201,9 +201,9 @@ it('draws a selection with everything in it, and the numbers of the whole design
   expect(drawn).not.toContain('lb-2');
 });
 
-it('keeps lines, cards and texts of any small design apart', () => {
+it('keeps lines, cards and texts of any small design apart', async () => {
   const reached = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(withImportedVariants(arbitraryDesign), (design) => {
       const { lines, cards, texts } = pictureBoundingBoxes(
         drawPicture(indexTopology(design), english),
@@ -221,8 +221,8 @@ it('keeps lines, cards and texts of any small design apart', () => {
   );
 });
 
-it('draws any design, always the same, and never markup from names', () => {
-  fc.assert(
+it('draws any design, always the same, and never markup from names', async () => {
+  await fc.assert(
     fc.property(arbitraryTopology(), fc.constantFrom('en', 'zh'), (design, language) => {
       const draw = (): string =>
         svgMarkup(drawPicture(indexTopology(design), { language, theme: 'auto' }));

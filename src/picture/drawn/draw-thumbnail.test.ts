@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
 import { pictureDesigns } from '../../testing/designs/picture-designs.ts';
@@ -43,8 +43,8 @@ it('emphasises elements, and makes all others pale', () => {
   expect(shapesWith(draw('w3'), 'opacity').length).toBeGreaterThan(10);
 });
 
-it('draws any design', () => {
-  fc.assert(
+it('draws any design', async () => {
+  await fc.assert(
     fc.property(arbitraryTopology(), (design) => {
       const markup = svgMarkup(drawThumbnail(indexTopology(design), { theme: 'light' }));
       expect(markup).not.toMatch(/NaN|Infinity|undefined/);

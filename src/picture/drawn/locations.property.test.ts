@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
@@ -17,10 +17,10 @@ const textsOf = (index: TopologyIndex): string[] =>
     ({ text }) => text,
   );
 
-it('never folds the control plane across locations', () => {
+it('never folds the control plane across locations', async () => {
   const kinds = fc.constantFrom('zone', 'rack', 'hypervisor');
   const roles = fc.constantFrom('master', 'etcd', 'lb');
-  fc.assert(
+  await fc.assert(
     fc.property(kinds, roles, fc.integer({ min: 3, max: 9 }), (kind, role, count) => {
       const hosts = times(count, (n) => `h${n},${role},p${n}`);
       const texts = textsOf(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -39,8 +39,8 @@ function rowsInPicture(design: Topology) {
   }));
 }
 
-it('gives canvas and picture the same rows, stacks and labels', () => {
-  fc.assert(
+it('gives canvas and picture the same rows, stacks and labels', async () => {
+  await fc.assert(
     fc.property(ordinaryDesign, (design) => {
       expect(rowsOnCanvas(design)).toEqual(rowsInPicture(design));
     }),

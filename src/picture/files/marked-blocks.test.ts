@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
 import { prefixWithBlockMargin, markedBlocks, replaceBlockContents } from './marked-blocks.ts';
@@ -113,8 +113,8 @@ describe('replaceBlockContents', () => {
     );
   });
 
-  it('changes nothing if the content is the same, or its own result', () => {
-    fc.assert(
+  it('changes nothing if the content is the same, or its own result', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.oneof(line, block)),
         fc.constantFrom('\n', '\r\n'),

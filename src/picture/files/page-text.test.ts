@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
 import { stubRenderJob } from '../../testing/outputs/doc-job.ts';
@@ -43,7 +43,7 @@ it('keeps shapes in order with links that every Mermaid knows and does not draw'
 
 it('means the same as the diagram of any design', async () => {
   await fc.assert(
-    fc.asyncProperty(arbitraryTopology(), fc.constantFrom(...viewIds), async (design, view) => {
+    fc.property(arbitraryTopology(), fc.constantFrom(...viewIds), async (design, view) => {
       const { text } = drawView(indexTopology(design), view, {});
       expect(downgradeForOldMermaid(text)).not.toContain('~~~');
       expect(await flowchartOf(downgradeForOldMermaid(text))).toEqual(await flowchartOf(text));

@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
 import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';
@@ -42,7 +42,7 @@ const small = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').
 
 it("restores any design from any view, without changing Mermaid's result", async () => {
   await fc.assert(
-    fc.asyncProperty(arbitraryTopology(), fc.constantFrom(...viewIds), async (design, view) => {
+    fc.property(arbitraryTopology(), fc.constantFrom(...viewIds), async (design, view) => {
       const { plain, full } = drawWithAndWithoutDesign(design, view);
       expect(await flowchartOf(full.text)).toEqual(await flowchartOf(plain.text));
       const back = readDesignComment(full.text, 'x.mmd');

@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { awkwardText } from '../../testing/generators/awkward-text.ts';
 import { mermaidDb } from '../../testing/imports/mermaid-graph.ts';
@@ -135,7 +135,7 @@ function countDeclared(text: string): { boxes: number; vertices: number; edges: 
 
 it('Mermaid reads the diagram of any design correctly', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       anyTopology,
       fc.constantFrom(...viewIds),
       fc.record({

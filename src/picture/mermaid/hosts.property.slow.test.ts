@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { domainChain, indexTopology } from '../../design/graph/topology-index.ts';
@@ -24,8 +24,8 @@ const clashing = fc
     hosts: design.hosts.map((host, at) => ({ ...host, name: names[at] ?? host.name })),
   }));
 
-it('gives a host one id, and its name as label, in all views', () => {
-  fc.assert(
+it('gives a host one id, and its name as label, in all views', async () => {
+  await fc.assert(
     fc.property(fc.oneof(ordinaryDesign, clashing), (design) => {
       const index = indexTopology(design);
       const ids = new Map<string, string>();
@@ -51,9 +51,9 @@ it('gives a host one id, and its name as label, in all views', () => {
   );
 });
 
-it('lists the masters in the order of their hosts', () => {
+it('lists the masters in the order of their hosts', async () => {
   const views = fc.constantFrom('cluster', 'traffic', 'etcd');
-  fc.assert(
+  await fc.assert(
     fc.property(ordinaryDesign, views, (built, view) => {
       const index = indexTopology({ ...built, components: built.components.toReversed() });
       const { text } = drawView(index, view, { grouping: 'host' });
@@ -93,7 +93,7 @@ it('imports the text of the cluster as the design that it shows', async () => {
     addresses: fc.constantFrom('none', 'api', 'all'),
   });
   await fc.assert(
-    fc.asyncProperty(ordinaryDesign, options, async (design, asked) => {
+    fc.property(ordinaryDesign, options, async (design, asked) => {
       const { text } = drawViewWithPanelOptions(indexTopology(design), 'cluster', asked);
       const read = readFlowchart(await flowchartOf(text), 'page');
       expect(read.ok).toBe(true);

@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -141,7 +141,7 @@ it('gives a title that an import does not see, whatever it says', async () => {
     fc.constantFrom('etcd on master-1', 'a direction LR', '%%{init: {}}%%'),
   );
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.record({ heading: words, verdict: words }),
       fc.constantFrom(...viewIds),
       async (caption, view) => {
@@ -187,7 +187,7 @@ describe('notes', () => {
       .oneof(awkwardText(), fc.constant('$'.repeat(1_000)))
       .map((text) => `a ${text}`);
     await fc.assert(
-      fc.asyncProperty(texts, fc.constantFrom(...viewIds.slice(0, 4)), async (text, view) => {
+      fc.property(texts, fc.constantFrom(...viewIds.slice(0, 4)), async (text, view) => {
         const design = { ...stacked, notes: [{ id: 'note', text, on }] };
         const { rest, notes } = extractNoteShapes(await flowchartOf(textOf(design, view)));
         expect(rest).toEqual(await flowchartOf(textOf(stacked, view)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
@@ -72,9 +72,9 @@ it('shows long texts completely', () => {
 });
 
 describe('any design', () => {
-  it('gives a valid slide with the whole effect', () => {
+  it('gives a valid slide with the whole effect', async () => {
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryTopology(), fc.constantFrom('light', 'dark'), (document, theme) => {
         const index = indexTopology(document);
         for (const slide of offeredSlides(index).slice(0, 4)) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
@@ -61,11 +61,11 @@ describe('offeredSlides', () => {
 });
 
 describe('the default slides', () => {
-  it('show the API stopping if a location of any kind has two of three masters', () => {
+  it('show the API stopping if a location of any kind has two of three masters', async () => {
     const kinds = fc.constantFrom('zone', 'rack', 'hypervisor', 'switch', 'power');
     const places = fc.shuffledSubarray(['a', 'a', 'b', 'b', 'c'], { minLength: 3, maxLength: 3 });
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(kinds, places, (kind, used) => {
         const builder = topology().domain(kind, 'a').domain(kind, 'b').domain(kind, 'c');
         const index = indexTopology(
@@ -136,9 +136,9 @@ describe('simulateSlide', () => {
     expect(told.scenario).toEqual({ failed: ['host-lb1'] });
   });
 
-  it('has a text for every slide of any design', () => {
+  it('has a text for every slide of any design', async () => {
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryTopology(), (document) => {
         const index = indexTopology(document);
         for (const slide of offeredSlides(index)) {

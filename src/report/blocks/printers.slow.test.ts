@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { marked } from 'marked';
 import { describe, expect, it } from 'vitest';
 import { languages, message } from '../../design/model/message.ts';
@@ -51,10 +51,10 @@ describe.each([
   ],
   ['HTML', (report: BlockPart) => parseHtml(printHtml(report, 'en'))],
 ])('%s', (_, shown) => {
-  it('shows data as it is, and makes no markup of it', () => {
+  it('shows data as it is, and makes no markup of it', async () => {
     const plain = shown(sampleReportWith('NAME'));
     expect(tagsIn(plain).filter((tag) => tag === 'CODE' || tag === 'A')).toHaveLength(10);
-    fc.assert(
+    await fc.assert(
       fc.property(names, (name) => {
         const page = shown(sampleReportWith(name));
         expect(tagsIn(page)).toEqual(tagsIn(plain));
@@ -74,9 +74,9 @@ describe.each([
 });
 
 describe('the terminal', () => {
-  it('gets no further line and no control character from data', () => {
+  it('gets no further line and no control character from data', async () => {
     const lines = printTerminal(sampleReportWith('NAME'), 'en').split('\n');
-    fc.assert(
+    await fc.assert(
       fc.property(names, (name) => {
         const printed = printTerminal(sampleReportWith(name), 'en').split('\n');
         expect(printed).toHaveLength(lines.length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { applyCommand } from '../../design/commands/apply.ts';
 import type { DistributionId, InstallerId } from '../../design/model/control-plane/installer.ts';
 import type { Cluster, Topology } from '../../design/model/topology.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { topologySchema, type Topology } from '../../design/model/topology.ts';
 import { arbitraryTopology, elementAtModulo } from './arbitrary-topology.ts';
 

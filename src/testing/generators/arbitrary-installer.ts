@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { InstallerId } from '../../design/model/control-plane/installer.ts';
 import { installerIds } from '../../design/model/schema/cluster.ts';
 import type { Topology } from '../../design/model/topology.ts';

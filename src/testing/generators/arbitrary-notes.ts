@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { withDesignNotes } from '../../design/model/notes.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { elementAtModulo } from './arbitrary-topology.ts';

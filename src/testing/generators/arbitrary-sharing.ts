@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Topology } from '../../design/model/topology.ts';
 
 const picks = fc.array(fc.nat(1000), { minLength: 40, maxLength: 40 });

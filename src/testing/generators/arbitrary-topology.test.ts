@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findIntegrityIssues } from '../../design/model/parsing/integrity.ts';
 import { parseTopology } from '../../design/model/parsing/parse-topology.ts';
@@ -19,16 +19,16 @@ import { arbitraryTopology } from './arbitrary-topology.ts';
 const jsonRoundTrip = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
 describe('arbitraryTopology', () => {
-  it('creates valid designs', () => {
-    fc.assert(
+  it('creates valid designs', async () => {
+    await fc.assert(
       fc.property(arbitraryTopology(), (topology) => {
         expect(parseTopology(jsonRoundTrip(topology))).toMatchObject({ ok: true });
       }),
     );
   });
 
-  it('covers what matters: voters, VIPs, links, zones', () => {
-    const seen = fc.sample(arbitraryTopology(), { numRuns: 200, seed: 7 });
+  it('covers what matters: voters, VIPs, links, zones', async () => {
+    const seen = await fc.sample(arbitraryTopology(), { numRuns: 200, seed: 7 });
     const some = (test: (topology: (typeof seen)[number]) => boolean) => seen.some(test);
     expect(some(({ etcdClusters }) => (etcdClusters[0]?.members.length ?? 0) >= 3)).toBe(true);
     expect(
@@ -39,8 +39,8 @@ describe('arbitraryTopology', () => {
     expect(some(({ failureDomains }) => failureDomains.some(({ parent }) => parent))).toBe(true);
   });
 
-  it('includes every property of every part', () => {
-    const seen = fc.sample(arbitraryTopology(), { numRuns: 300, seed: 7 });
+  it('includes every property of every part', async () => {
+    const seen = await fc.sample(arbitraryTopology(), { numRuns: 300, seed: 7 });
     const components = seen.flatMap((topology) => topology.components);
     const endpoints = seen.flatMap((topology) => topology.endpoints);
     const ofKind = <T extends { kind: string }>(all: readonly T[], kind: string) =>
@@ -64,8 +64,8 @@ describe('arbitraryTopology', () => {
 });
 
 describe('arbitraryBrokenTopology', () => {
-  it('mostly creates designs that match the schema but cannot be opened', () => {
-    const broken = fc.sample(arbitraryBrokenTopology(), { numRuns: 100, seed: 7 });
+  it('mostly creates designs that match the schema but cannot be opened', async () => {
+    const broken = await fc.sample(arbitraryBrokenTopology(), { numRuns: 100, seed: 7 });
     const refused = broken.filter((topology) => findIntegrityIssues(topology).length > 0);
     expect(refused.length).toBeGreaterThan(60);
   });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Pieces of text that have broken a config, a page or a path before. */
 export const AWKWARD_PIECES: readonly string[] = [

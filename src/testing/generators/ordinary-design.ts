@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Topology } from '../../design/model/topology.ts';
 import { topology } from '../topology-builder.ts';
 

@@ -1,5 +1,5 @@
 /** Test values that come from the schema, so that tests cover a new setting without an edit. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   properties,
   propertyOf,

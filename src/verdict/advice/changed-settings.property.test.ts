@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
@@ -25,10 +25,10 @@ const designs = fc
       .build(),
   );
 
-it('names each setting of the user that a repair changes or drops', () => {
+it('names each setting of the user that a repair changes or drops', async () => {
   const reached = countCases();
   const marks = { '"nginx"': 'NGINX', '"tcp"': 'TCP', ':7777': '7777', ':77,': '77' };
-  fc.assert(
+  await fc.assert(
     fc.property(designs, (design) => {
       const repair = bestRepair(indexTopology(design));
       fc.pre(repair !== undefined);

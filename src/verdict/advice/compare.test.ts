@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryBrokenTopology } from '../../testing/generators/arbitrary-broken-topology.ts';
 import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
@@ -70,8 +70,8 @@ describe('comparing two designs', () => {
     expect(trends(comparison)).not.toHaveProperty('components worker');
   });
 
-  it('finds any design equal to itself', () => {
-    fc.assert(
+  it('finds any design equal to itself', async () => {
+    await fc.assert(
       fc.property(fc.oneof(arbitraryTopology(), arbitraryBrokenTopology()), (design) => {
         const comparison = compareDesigns(indexTopology(design), indexTopology(design));
         const unknown = Object.values(comparison.a.tolerates).filter(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyCommand } from '../../design/commands/apply.ts';
 import type { Command } from '../../design/commands/command.ts';
@@ -62,9 +62,9 @@ function proposedEdits(index: TopologyIndex): readonly (readonly [string, readon
   ];
 }
 
-it('proposes nothing that takes a master out of the pool', () => {
+it('proposes nothing that takes a master out of the pool', async () => {
   let tried = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(designs, (design) => {
       const label = verbatim('');
       for (const [id, commands] of proposedEdits(indexTopology(design))) {
@@ -81,8 +81,8 @@ it('proposes nothing that takes a master out of the pool', () => {
   expect(tried).toBeGreaterThan(100);
 });
 
-it('blames kubeadm for no problem of a cluster without it', () => {
-  fc.assert(
+it('blames kubeadm for no problem of a cluster without it', async () => {
+  await fc.assert(
     fc.property(
       arbitraryInstaller,
       fc.oneof(arbitraryTopology(), arbitraryLikelyDesign),

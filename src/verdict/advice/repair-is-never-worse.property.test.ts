@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { makeDesign, making } from '../../../tools/check/made-designs.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -15,7 +15,7 @@ import { compareVerdicts } from './consequences.ts';
 it('calls no repair worse, in compare or in check --fail-on-worse', async () => {
   const repaired = countCases();
   const designs = fc.oneof(making.map(makeDesign), ordinaryDesign, arbitraryDesign);
-  const property = fc.asyncProperty(designs, async (source) => {
+  const property = fc.property(designs, async (source) => {
     const design = await source;
     const index = indexTopology(design);
     for (const { label, commands } of runToEnd(advise(index)).concat(repairInPlace(index) ?? [])) {

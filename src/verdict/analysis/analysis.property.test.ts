@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { devicesOf } from '../../design/model/load-balancing/devices.ts';
 import {
@@ -105,9 +105,9 @@ const anyDesign = withImportedVariants(fc.oneof(arbitraryDesign, arbitrarySoundD
 );
 
 describe('evaluateScenario against the naive evaluator', () => {
-  it('agrees on every set of failures of small designs', () => {
-    fc.assert(
-      fc.property(anyDesign, fc.infiniteStream(fc.nat()), (topology, picks) => {
+  it('agrees on every set of failures of small designs', async () => {
+    await fc.assert(
+      fc.property(anyDesign, fc.iterator(fc.nat(), { minLength: Infinity }), (topology, picks) => {
         expect(findIntegrityIssues(topology)).toEqual([]);
         const index = indexTopology(topology);
         const all = idsThatCanFail(topology);
@@ -121,8 +121,8 @@ describe('evaluateScenario against the naive evaluator', () => {
     );
   });
 
-  it('agrees on each side of a partition', () => {
-    fc.assert(
+  it('agrees on each side of a partition', async () => {
+    await fc.assert(
       fc.property(
         anyDesign,
         fc.array(fc.nat(2), { minLength: 12, maxLength: 12 }),
@@ -155,9 +155,9 @@ describe('locations that are disconnected from each other', () => {
     maxLength: 5,
   });
 
-  it('give the same result as the naive evaluator, for a client on any host', () => {
+  it('give the same result as the naive evaluator, for a client on any host', async () => {
     let several = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         anyDesign,
         someCuts,
@@ -193,8 +193,8 @@ describe('locations that are disconnected from each other', () => {
     expect(several).toBeGreaterThan(0);
   });
 
-  it('equal a partition if they separate everything', () => {
-    fc.assert(
+  it('equal a partition if they separate everything', async () => {
+    await fc.assert(
       fc.property(
         anyDesign,
         fc.array(fc.nat(2), { minLength: 12, maxLength: 12 }),
@@ -226,8 +226,8 @@ const survives = (topology: Topology, failed: readonly string[]): boolean =>
   ['available', 'degraded'].includes(naiveClusterState(topology, new Set(failed)).api);
 
 describe('computeVerdict against brute force', () => {
-  it('finds the first of the smallest sets that take the API down', () => {
-    fc.assert(
+  it('finds the first of the smallest sets that take the API down', async () => {
+    await fc.assert(
       fc.property(anyDesign, (topology) => {
         const verdict = computeVerdict(indexTopology(topology));
         const voters = topology.etcdClusters.flatMap(({ members }) =>
@@ -256,8 +256,8 @@ describe('computeVerdict against brute force', () => {
     );
   });
 
-  it('counts racks, zones and regions by what fails with them', () => {
-    fc.assert(
+  it('counts racks, zones and regions by what fails with them', async () => {
+    await fc.assert(
       fc.property(anyDesign, (topology) => {
         const verdict = computeVerdict(indexTopology(topology));
         for (const kind of ['rack', 'zone', 'region'] as const) {
@@ -275,9 +275,9 @@ describe('computeVerdict against brute force', () => {
     );
   });
 
-  it('lists each single failure with the state that the simulation shows', () => {
+  it('lists each single failure with the state that the simulation shows', async () => {
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(anyDesign, (topology) => {
         const index = indexTopology(topology);
         for (const { id, state } of computeVerdict(index).single) {
@@ -292,8 +292,8 @@ describe('computeVerdict against brute force', () => {
 });
 
 describe('every design', () => {
-  it('gives the same result with other ids', () => {
-    fc.assert(
+  it('gives the same result with other ids', async () => {
+    await fc.assert(
       fc.property(anyDesign, (topology) => {
         const rename = (id: string): string => `x-${[...id].reverse().join('')}-y`;
         const ids = [
@@ -322,8 +322,8 @@ describe('every design', () => {
     );
   });
 
-  it('never improves with more failures, given good health checks and one VIP', () => {
-    fc.assert(
+  it('never improves with more failures, given good health checks and one VIP', async () => {
+    await fc.assert(
       fc.property(
         arbitraryDesign,
         fc.array(fc.nat(), { maxLength: 4 }),

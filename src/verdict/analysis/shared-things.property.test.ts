@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { locationsIn } from '../../design/model/storage.ts';
@@ -30,8 +30,8 @@ const designs = withStorageAndLines(fc.oneof(arbitrarySoundDesign, threeSites)).
 const isDown = (topology: Topology, failed: readonly string[]): boolean =>
   !['available', 'degraded'].includes(naiveClusterState(topology, new Set(failed)).api);
 
-it('agrees with the naive evaluator on single losses and on the probability of an outage', () => {
-  fc.assert(
+it('agrees with the naive evaluator on single losses and on the probability of an outage', async () => {
+  await fc.assert(
     fc.property(designs, (topology) => {
       const index = indexTopology(topology);
       const { single, tolerates } = computeVerdict(index);
@@ -62,13 +62,13 @@ it('agrees with the naive evaluator on single losses and on the probability of a
   );
 });
 
-it('agrees with the naive evaluator on cuts, for a client on any host', () => {
+it('agrees with the naive evaluator on cuts, for a client on any host', async () => {
   const someCuts = fc.array(fc.tuple(fc.nat(40), fc.option(fc.nat(40), { freq: 3 })), {
     minLength: 1,
     maxLength: 3,
   });
   let [withoutDisks, inCircles] = [0, 0];
-  fc.assert(
+  await fc.assert(
     fc.property(
       designs,
       someCuts,
@@ -111,9 +111,9 @@ it('agrees with the naive evaluator on cuts, for a client on any host', () => {
   expect(Math.min(withoutDisks, inCircles)).toBeGreaterThan(4);
 });
 
-it('treats a partition of zones like the cuts between its sides', () => {
+it('treats a partition of zones like the cuts between its sides', async () => {
   const sides = fc.array(fc.boolean(), { minLength: 4, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(withStorageAndLines(threeSites), sides, (topology, isLeft) => {
       const zones = locationsIn(topology).map(({ id }) => id);
       const left = zones.filter((_, at) => isLeft[at]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
@@ -26,10 +26,10 @@ it('says that an isolated host does not reach the quorum', () => {
   ]);
 });
 
-it('calls a voter up if it runs, whatever is disconnected', () => {
+it('calls a voter up if it runs, whatever is disconnected', async () => {
   const places = ['zone-a', 'zone-b', 'zone-c', 'host-lb1', 'host-m2'];
   const told = countCases(1);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.subarray(['host-m1', 'host-m2', 'host-m3']),
       fc.array(fc.subarray(places, { minLength: 1, maxLength: 2 }), { maxLength: 3 }),

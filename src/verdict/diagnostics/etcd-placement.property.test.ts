@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Command } from '../../design/commands/command.ts';
 import { planEtcdPlacement } from '../../design/commands/layers/etcd-placement.ts';
@@ -59,8 +59,8 @@ function emptyHostsOf(design: Topology): string[] {
   return design.hosts.flatMap(({ id }) => (componentsOnHost.has(id) ? [] : [id]));
 }
 
-it('never leaves etcd stacked without a member on a master', () => {
-  fc.assert(
+it('never leaves etcd stacked without a member on a master', async () => {
+  await fc.assert(
     fc.property(halfWayDesigns, (design) => {
       const index = indexTopology(design);
       fc.pre(membersOnMastersOf(index) === 0);
@@ -70,24 +70,30 @@ it('never leaves etcd stacked without a member on a master', () => {
   );
 });
 
-it.each(['external', 'stacked'] as const)('makes etcd %s from every half-way state', (place) => {
-  fc.assert(
-    fc.property(halfWayDesigns, (design) => {
-      const before = indexTopology(design);
-      const after = runCommands(design, planEtcdPlacement(before, design.etcdClusters[0]!, place));
-      const index = indexTopology(after);
-      const { length } = index.etcdMembers;
-      expect(after.etcdClusters.map(({ placement }) => placement)).toEqual([place]);
-      expect(membersOnMastersOf(index)).toBe(place === 'stacked' ? length : 0);
-      expect(length).toBeLessThanOrEqual(
-        Math.max(before.etcdMembers.length, before.controlPlanes.length),
-      );
-      for (const master of index.controlPlanes)
-        expect(etcdAccessOf(index, master)?.placement).toBe(place);
-      expect(emptyHostsOf(design)).toEqual(expect.arrayContaining(emptyHostsOf(after)));
-      expect(checkDesign(index).diagnostics.map(({ rule }) => rule)).not.toContain(
-        'control-plane/stacked-partial',
-      );
-    }),
-  );
-});
+it.each(['external', 'stacked'] as const)(
+  'makes etcd %s from every half-way state',
+  async (place) => {
+    await fc.assert(
+      fc.property(halfWayDesigns, (design) => {
+        const before = indexTopology(design);
+        const after = runCommands(
+          design,
+          planEtcdPlacement(before, design.etcdClusters[0]!, place),
+        );
+        const index = indexTopology(after);
+        const { length } = index.etcdMembers;
+        expect(after.etcdClusters.map(({ placement }) => placement)).toEqual([place]);
+        expect(membersOnMastersOf(index)).toBe(place === 'stacked' ? length : 0);
+        expect(length).toBeLessThanOrEqual(
+          Math.max(before.etcdMembers.length, before.controlPlanes.length),
+        );
+        for (const master of index.controlPlanes)
+          expect(etcdAccessOf(index, master)?.placement).toBe(place);
+        expect(emptyHostsOf(design)).toEqual(expect.arrayContaining(emptyHostsOf(after)));
+        expect(checkDesign(index).diagnostics.map(({ rule }) => rule)).not.toContain(
+          'control-plane/stacked-partial',
+        );
+      }),
+    );
+  },
+);

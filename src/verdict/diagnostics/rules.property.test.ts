@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryBrokenTopology } from '../../testing/generators/arbitrary-broken-topology.ts';
 import { arbitraryTopology } from '../../testing/generators/arbitrary-topology.ts';
@@ -15,10 +15,10 @@ const canBeParsed = (topology: Topology): boolean =>
   parseTopology(JSON.parse(JSON.stringify(topology))).ok;
 
 describe('the rules', () => {
-  it('accept any design, and name only existing elements', () => {
+  it('accept any design, and name only existing elements', async () => {
     const any = fc.oneof(arbitraryTopology(), arbitraryBrokenTopology());
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(any, (topology) => {
         const index = indexTopology(topology);
         for (const diagnostic of runDiagnostics(index)) {
@@ -36,8 +36,8 @@ describe('the rules', () => {
     );
   });
 
-  it('find the same each time', () => {
-    fc.assert(
+  it('find the same each time', async () => {
+    await fc.assert(
       fc.property(arbitraryTopology(), (topology) => {
         const found = runDiagnostics(indexTopology(topology));
         expect(runDiagnostics(indexTopology(topology))).toEqual(found);
@@ -47,9 +47,9 @@ describe('the rules', () => {
 });
 
 describe('the fixes', () => {
-  it('can be applied to their design, and the result can be opened', () => {
+  it('can be applied to their design, and the result can be opened', async () => {
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryTopology(), (topology) => {
         const index = indexTopology(topology);
         for (const diagnostic of runDiagnostics(index)) {
@@ -66,13 +66,13 @@ describe('the fixes', () => {
     );
   });
 
-  it('come to an end, and add no error, when all safe ones are applied', () => {
+  it('come to an end, and add no error, when all safe ones are applied', async () => {
     // Ignore `-not-survived` errors. They appear only once a fix has brought the API up.
     const countErrors = (topology: Topology): number =>
       runDiagnostics(indexTopology(topology)).filter(
         ({ rule, severity }) => severity === 'error' && !rule.endsWith('-not-survived'),
       ).length;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryTopology(), (topology) => {
         const { topology: fixed } = fixAllSafe(topology);
         expect(countErrors(fixed)).toBeLessThanOrEqual(countErrors(topology));

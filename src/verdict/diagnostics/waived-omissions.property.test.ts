@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyCommand } from '../../design/commands/apply.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -27,8 +27,8 @@ function problemsOf(given: Topology) {
   return [...diagnostics, ...waived].filter(({ rule }) => rule === notExportedRule);
 }
 
-it('hides exactly the omissions that the design had when the waiver was made', () => {
-  fc.assert(
+it('hides exactly the omissions that the design had when the waiver was made', async () => {
+  await fc.assert(
     fc.property(arbitraryInstaller, arbitraryInstaller, (first, second) => {
       const before = withInstaller(design, first);
       const shown = problemsOf(before);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { elementsOfKind, elementsAffectingApi } from '../analysis/elements.ts';
@@ -70,7 +70,7 @@ const known = [1, 2, 3].map((zones) =>
 const survivesAtLeast = (has: Survival, needs: Survival): boolean =>
   has.hosts >= needs.hosts && has.zones >= needs.zones && (has.hostToo || !needs.hostToo);
 
-it('finds a design whenever there is one, and the smallest', () => {
+it('finds a design whenever there is one, and the smallest', async () => {
   const goals = fc.record({
     room: fc.array(fc.integer({ min: 0, max: 5 }), { minLength: 1, maxLength: 3 }),
     most: fc.integer({ min: 1, max: mostHosts }),
@@ -78,7 +78,7 @@ it('finds a design whenever there is one, and the smallest', () => {
     zones: fc.integer({ min: 0, max: 2 }),
     hostToo: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(goals, ({ room, most, hosts, zones, hostToo }) => {
       const isAlone = room.length === 1;
       const survive = {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { cloudProviders, type Cloud } from '../../design/model/network/providers.ts';
@@ -34,9 +34,9 @@ function designIn(environment: Cloud, running: boolean): Topology {
 
 const colourOf = (design: Topology) => judge(indexTopology(design)).colour;
 
-it('is green only if the names or labels of all zones are those of one region', () => {
+it('is green only if the names or labels of all zones are those of one region', async () => {
   const field = fc.constantFrom('name', 'nodeLabel');
-  fc.assert(
+  await fc.assert(
     fc.property(namedCloud, fc.boolean(), field, fc.nat(3), (cloud, running, key, foreign) => {
       const design = designIn(cloud, running);
       for (const [at, zone] of zonesOf(design).entries())
@@ -46,9 +46,9 @@ it('is green only if the names or labels of all zones are those of one region', 
   );
 });
 
-it('is green only if all zones are drawn in one region', () => {
+it('is green only if all zones are drawn in one region', async () => {
   const cloud = fc.constantFrom(...cloudProviders);
-  fc.assert(
+  await fc.assert(
     fc.property(cloud, fc.boolean(), fc.nat(3), (environment, running, foreign) => {
       const design = designIn(environment, running);
       for (const zone of zonesOf(design).slice(foreign, foreign + 1)) {
@@ -65,7 +65,7 @@ it('is green only if all zones are drawn in one region', () => {
   );
 });
 
-it('is amber exactly for the addresses that a user typed and the cloud reserves', () => {
+it('is amber exactly for the addresses that a user typed and the cloud reserves', async () => {
   const reserved = {
     aws: [1, 2, 3],
     gcp: [1, 254],
@@ -74,7 +74,7 @@ it('is amber exactly for the addresses that a user typed and the cloud reserves'
     tencent: [1],
   };
   const octet = fc.constantFrom(1, 2, 3, 4, 252, 253, 254);
-  fc.assert(
+  await fc.assert(
     fc.property(namedCloud, octet, fc.boolean(), (cloud, last, isSuggested) => {
       const design = designIn(cloud, false);
       design.hosts[0]!.addresses = [`10.0.1.${last}`];

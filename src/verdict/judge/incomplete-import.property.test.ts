@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templates } from '../../design/model/templates/registry.ts';
@@ -14,9 +14,9 @@ const designs = fc.oneof(
 const kinds = fc.constantFrom('row', 'guessed-role', 'file', 'kind-of-a-later-version');
 const verdictOf = (design: Topology) => judge(indexTopology(design));
 
-it('is amber instead of green until the user confirms what an import left out', () => {
+it('is amber instead of green until the user confirms what an import left out', async () => {
   let greens = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(designs, kinds, (design, kind) => {
       const leftOut = [{ kind, place: 'hosts.csv:2', about: 'spare' }];
       const incomplete = { ...design, checks: { ...design.checks, leftOut } };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { networksInUse, planNetworkMove } from '../../design/commands/elements/move-network.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
@@ -21,8 +21,8 @@ const designs = fc.oneof(
   fc.constantFrom(...templates).map((each) => withExampleValues(each.build(), [])),
 );
 
-it('keeps the verdict and the problems when a network moves, and leaves no host behind', () => {
-  fc.assert(
+it('keeps the verdict and the problems when a network moves, and leaves no host behind', async () => {
+  await fc.assert(
     fc.property(designs, fc.nat(), fc.boolean(), (design, at, isStated) => {
       const hostSubnets = isStated ? design.network.hostSubnets : [];
       const index = indexTopology({ ...design, network: { ...design.network, hostSubnets } });

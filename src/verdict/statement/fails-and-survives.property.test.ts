@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
@@ -9,9 +9,9 @@ import {
 import { countCases } from '../../testing/generators/count-cases.ts';
 import { judge } from '../judge/judge.ts';
 
-it('says “Survives” after “Fails” only of another kind of loss', () => {
+it('says “Survives” after “Fails” only of another kind of loss', async () => {
   const reached = countCases(10);
-  fc.assert(
+  await fc.assert(
     fc.property(withImportedVariants(arbitraryLikelyDesign), (design) => {
       const index = indexTopology(design);
       const { sentence, notes, ids } = judge(index);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyCommand } from '../../design/commands/apply.ts';
 import type { Command } from '../../design/commands/command.ts';
@@ -88,9 +88,9 @@ function withHostMovedOut(
   return afterCommand(index, { type: 'move-host', host: id, failureDomain: outer?.id ?? null });
 }
 
-it('taking a host out of its location never gives a better verdict without a condition', () => {
+it('taking a host out of its location never gives a better verdict without a condition', async () => {
   const looksBetter = countCases(10);
-  fc.assert(
+  await fc.assert(
     fc.property(placed, exits, (design, moves) => {
       let index = indexTopology(design);
       for (const move of moves) {
@@ -108,9 +108,9 @@ it('taking a host out of its location never gives a better verdict without a con
   );
 });
 
-it('any answers end the questions, and each keeps the stated locations', () => {
+it('any answers end the questions, and each keeps the stated locations', async () => {
   const asked = countCases(20);
-  fc.assert(
+  await fc.assert(
     fc.property(placed, exits, fc.nat(20), (design, moves, choice) => {
       let index = moves.reduce(withHostMovedOut, indexTopology(design));
       for (
@@ -131,11 +131,11 @@ it('any answers end the questions, and each keeps the stated locations', () => {
   );
 });
 
-it('a failure that answers make fatal is amber and has a condition', () => {
+it('a failure that answers make fatal is amber and has a condition', async () => {
   const decided = countCases(15);
   const stops = (index: TopologyIndex, id: string): boolean =>
     evaluateScenario(index, { failed: [id] })[0]!.api === 'unavailable';
-  fc.assert(
+  await fc.assert(
     fc.property(placed, exits, fc.nat(20), (design, moves, choice) => {
       const index = moves.reduce(withHostMovedOut, indexTopology(design));
       const after = allGuessedFacts(index).reduce((now, fact) => {
@@ -168,9 +168,9 @@ function hostDomainPairs(index: TopologyIndex): string[] {
   );
 }
 
-it('the good answers give what the verdict promised', () => {
+it('the good answers give what the verdict promised', async () => {
   const promised = countCases(10);
-  fc.assert(
+  await fc.assert(
     fc.property(placed, exits, (design, moves) => {
       let index = moves.reduce(withHostMovedOut, indexTopology(design));
       const before = judge(index);
@@ -192,7 +192,7 @@ it('the good answers give what the verdict promised', () => {
   );
 });
 
-it('asks where a host stands unless every answer gives the same verdict', () => {
+it('asks where a host stands unless every answer gives the same verdict', async () => {
   const spared = countCases();
   const look = (index: TopologyIndex): string =>
     `${judge(index).colour} ${renderMessage(fullVerdictText(judge(index)), 'en')}`;
@@ -203,7 +203,7 @@ it('asks where a host stands unless every answer gives the same verdict', () => 
       looksAfterAnswers(afterCommand(index, { type: 'batch', label, commands })),
     );
   };
-  fc.assert(
+  await fc.assert(
     fc.property(placed, fc.nat(20), fc.nat(1), (design, at, levels) => {
       const index = withHostMovedOut(indexTopology(design), [at, levels]);
       fc.pre(unplacedHosts(index).length > 0);

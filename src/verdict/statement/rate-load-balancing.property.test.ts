@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
 import { ordinaryDesign } from '../../testing/generators/ordinary-design.ts';
 import { loadBalancingChoices } from '../advice/front-choices.ts';
 
-it('marks each front like its verdict, if another front shows that the rest is sound', () => {
+it('marks each front like its verdict, if another front shows that the rest is sound', async () => {
   const count = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(ordinaryDesign, (design) => {
       const choices = loadBalancingChoices(indexTopology(design));
       fc.pre(choices.some(({ verdict }) => verdict.colour === 'green'));

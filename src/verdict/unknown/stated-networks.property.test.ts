@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Command } from '../../design/commands/command.ts';
 import { tryPlan } from '../../design/commands/definition.ts';
@@ -88,7 +88,7 @@ function planStep(
   }
 }
 
-it('stores no network that the user did not type or see on the button', () => {
+it('stores no network that the user did not type or see on the button', async () => {
   // All actions but `address` and `drag` can store a network.
   const stored = countCases(5);
   const starts = fc.oneof(
@@ -99,7 +99,7 @@ it('stores no network that the user did not type or see on the button', () => {
       .constantFrom('stacked', 'stacked-3-zones', 'lb-on-masters', 'cloud-3-zones')
       .map((id) => templateById(id)!.build()),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(starts, fc.array(anyStep, { minLength: 6, maxLength: 8 }), (start, steps) => {
       let design = start;
       for (const step of steps) {

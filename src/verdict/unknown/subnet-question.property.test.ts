@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -37,8 +37,8 @@ function afterAnswer(design: Topology, key: 'yes' | 'no'): Topology {
   return runCommands(design, ...answers.find((each) => each.key === key)!.commands);
 }
 
-it('asks about a load balancer outside the VIP’s subnet until a stated subnet has both', () => {
-  fc.assert(
+it('asks about a load balancer outside the VIP’s subnet until a stated subnet has both', async () => {
+  await fc.assert(
     fc.property(withStrayBalancer, (start) => {
       let design = start;
       // One question about the layer-2 network, and one about the subnet.

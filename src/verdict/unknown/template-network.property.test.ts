@@ -1,5 +1,5 @@
 /** A template assumes one network across its zones. That must not become the user's statement. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { planKeepExamples } from '../../design/commands/document/confirm-value.ts';
 import { addressGroups, fillAddresses } from '../../design/commands/elements/fill-addresses.ts';
@@ -90,8 +90,8 @@ const anyFilledTemplate = (isRouted: boolean): fc.Arbitrary<Topology> =>
       return design;
     });
 
-it('asks about the VIP if the masters of each zone have their own network', () => {
-  fc.assert(
+it('asks about the VIP if the masters of each zone have their own network', async () => {
+  await fc.assert(
     fc.property(anyFilledTemplate(true), (design) => {
       expect(stretchedOf(design)).toEqual([]);
       expect(conditionalVerdictText(design)).toContain('by ARP');
@@ -107,14 +107,14 @@ function coloursByAnswer(design: Topology) {
   return [design, ...answers.map(({ commands }) => runCommands(design, ...commands))].map(colourOf);
 }
 
-it('asks about the VIP if all hosts are in one network, however that was entered', () => {
+it('asks about the VIP if all hosts are in one network, however that was entered', async () => {
   const template = templateById('stacked-3-zones')!.build();
   expect(colourOf(template)).toBe('green');
   const kept = runCommands(template, planKeepExamples(template, new Set(template.checks.examples)));
   const firstTyped = ['10.0.0.50', '10.4.0.50'].map((address) =>
     typeAddress(template, 'host-master-1', address),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(anyFilledTemplate(false), (design) => {
       expect(stretchedOf(design)).toEqual([]);
       expect(coloursByAnswer(design)).toEqual(['amber', 'green', 'red']);

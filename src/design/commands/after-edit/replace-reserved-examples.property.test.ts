@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { countCases } from '../../../testing/generators/count-cases.ts';
 import { topology } from '../../../testing/topology-builder.ts';
@@ -97,9 +97,9 @@ function isReserved({ cluster, network }: Topology, address: string): boolean {
   });
 }
 
-it('leaves no reserved address that Quorate has suggested or just assigned', () => {
+it('leaves no reserved address that Quorate has suggested or just assigned', async () => {
   const count = countCases(50);
-  fc.assert(
+  await fc.assert(
     fc.property(start, cloud, fc.array(edit, { minLength: 4 }), (template, first, edits) => {
       let design = template;
       const all: Edit[] = [{ plan: () => setCloud(first) }, ...edits];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runCommands } from '../../../testing/edits/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
@@ -20,13 +20,13 @@ const setProvider = (provider: string): Command => ({
   patch: { provider },
 });
 
-it('has the cloud that was named last in both fields', () => {
+it('has the cloud that was named last in both fields', async () => {
   const edits = fc.constantFrom(
     ...environments.map(setEnvironment),
     ...cloudProviders.map(setProvider),
   );
   const clouds = fc.constantFrom(...cloudProviders.filter((each) => each !== 'other'));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(edits),
       fc.constantFrom(setEnvironment, setProvider),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { topology } from '../../../testing/topology-builder.ts';
 import { hasId } from '../../model/ids.ts';
@@ -21,9 +21,9 @@ const command = fc.oneof<fc.Arbitrary<Command>[]>(
   fc.oneof(device, zone).map((id) => ({ type: 'remove', ids: [id] })),
 );
 
-it('keeps a design readable, adds no host, and leaves nothing of a deleted device', () => {
+it('keeps a design readable, adds no host, and leaves nothing of a deleted device', async () => {
   const start = topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(command, { maxLength: 12 }), (commands) => {
       const design = commands.reduce((before, each) => {
         const result = applyCommand(before, each);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { twoRoomsAndOffice } from '../../../testing/designs/two-rooms.ts';
 import { domainsOfKind } from '../../graph/domains.ts';
@@ -64,7 +64,7 @@ it('gives a duplicated zone an array of its own', () => {
   expect(copy.hosts.filter(({ storage }) => storage === added?.id)).toHaveLength(1);
 });
 
-it('keeps the array of each host, and its zone, when anything is cut and pasted', () => {
+it('keeps the array of each host, and its zone, when anything is cut and pasted', async () => {
   const factsOf = (topology: Topology) =>
     topology.hosts
       .map(({ name }, at) => {
@@ -73,7 +73,7 @@ it('keeps the array of each host, and its zone, when anything is cut and pasted'
       })
       .toSorted();
   const ids = ['a', 'b', 'office', ...design.hosts.map(({ id }) => id)];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.subarray(ids, { minLength: 1 }), (selection) => {
       const part = copySelectedElements(indexTopology(design), selection);
       const rest = edited(design, { type: 'remove', ids: selection, contents: true });

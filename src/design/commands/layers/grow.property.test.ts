@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runCommands } from '../../../testing/edits/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
@@ -62,9 +62,9 @@ function possibleEditsOf(index: TopologyIndex): (readonly [string, readonly Comm
   ];
 }
 
-it('makes every new host like its peers, whoever adds it', () => {
+it('makes every new host like its peers, whoever adds it', async () => {
   let seen = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(designs, (design) => {
       const before = indexTopology(design);
       for (const [way, commands] of possibleEditsOf(before)) {
@@ -94,8 +94,8 @@ it('makes every new host like its peers, whoever adds it', () => {
   expect(seen).toBeGreaterThan(100);
 });
 
-it('leaves no part of a master behind when its layer shrinks', () => {
-  fc.assert(
+it('leaves no part of a master behind when its layer shrinks', async () => {
+  await fc.assert(
     fc.property(designs, (design) => {
       const before = indexTopology(design);
       const command = planShrinkLayer(before, componentIdsOf(before, 'control-plane'));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { countCases } from '../../../testing/generators/count-cases.ts';
 import { withAddressesByName } from '../../../testing/plans/planned.ts';
@@ -53,9 +53,9 @@ const hostAddresses = (index: TopologyIndex) =>
 const addressesOfEndpoints = (index: TopologyIndex) =>
   index.topology.endpoints.filter(hasAddress).map(({ address }) => address);
 
-it('proposes no address that has another owner before or after the edit', () => {
+it('proposes no address that has another owner before or after the edit', async () => {
   const reached = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(designs, (design) => {
       for (const front of frontKinds) {
         const before = indexAfterEdit(indexTopology(design), (draft) =>

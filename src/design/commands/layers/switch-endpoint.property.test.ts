@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { explainScenario } from '../../../verdict/analysis/scenario/explain-scenario.ts';
 import { endpointTargetOf } from '../../graph/endpoint-target.ts';
@@ -48,9 +48,9 @@ const designs = fc.oneof(
   ),
 );
 
-it('leads from any kind to any kind: the API works, and no address is made up unmarked', () => {
+it('leads from any kind to any kind: the API works, and no address is made up unmarked', async () => {
   const reached = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(
       designs,
       fc.array(fc.constantFrom(...endpointKinds), { minLength: 1, maxLength: 5 }),

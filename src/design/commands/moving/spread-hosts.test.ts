@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../graph/topology-index.ts';
 import type { Topology } from '../../model/topology.ts';
@@ -55,9 +55,9 @@ describe('planHostSpread', () => {
     expect(planHostSpread(indexTopology(one), allHostIds(one))).toBeUndefined();
   });
 
-  it('leaves zones that differ by at most one host, from any start', () => {
+  it('leaves zones that differ by at most one host, from any start', async () => {
     const zone = fc.constantFrom('zone-a', 'zone-b', 'zone-c');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(zone, { maxLength: 9 }), fc.array(zone, { maxLength: 4 }), (m, lb) => {
         const builder = topology().zones(3);
         if (m.length > 0) builder.controlPlanes(m.length, { in: m });

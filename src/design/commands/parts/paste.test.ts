@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { parseTopology } from '../../model/parsing/parse-topology.ts';
@@ -238,8 +238,8 @@ describe('any part of any design', () => {
     fc.array(fc.nat(), { maxLength: 6 }),
   );
 
-  it('survives conversion to text, and the result can be opened', () => {
-    fc.assert(
+  it('survives conversion to text, and the result can be opened', async () => {
+    await fc.assert(
       fc.property(cases, fc.boolean(), ([from, into, picks], same) => {
         const all = [...usedIds(from)];
         const ids = picks.map((n) => all[n % Math.max(1, all.length)] ?? '');
@@ -262,8 +262,8 @@ describe('any part of any design', () => {
     );
   });
 
-  it('can be duplicated and connected', () => {
-    fc.assert(
+  it('can be duplicated and connected', async () => {
+    await fc.assert(
       fc.property(arbitraryTopology(), fc.nat(), (design, n) => {
         const all = [...usedIds(design)];
         const index = indexTopology(design);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   pasteHostList,
@@ -13,9 +13,9 @@ const before = pasteHostList(
 );
 const kinds = { c: 'control-plane', m: 'control-plane', l: 'load-balancer', w: 'worker' };
 
-it('keeps roles, locations and real hosts, in any order of the rows', () => {
+it('keeps roles, locations and real hosts, in any order of the rows', async () => {
   const lists = fc.shuffledSubarray(['cp02', 'master-2', 'lb01', 'lb02', 'lb03', 'wk01']);
-  fc.assert(
+  await fc.assert(
     fc.property(lists, fc.boolean(), (more, isReplacing) => {
       const names = ['cp01', ...more];
       const text = `name,ip\n${names.map((name, at) => `${name},10.9.0.${at + 1}`).join('\n')}`;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { domainChain, etcdAccessOf, indexTopology } from '../../graph/topology-index.ts';
 import { renderMessage } from '../../model/message.ts';
@@ -233,8 +233,8 @@ const cell = fc.oneof(
 );
 
 describe('any table', () => {
-  it('never throws, and its plan is one step that gives a valid design', () => {
-    fc.assert(
+  it('never throws, and its plan is one step that gives a valid design', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.array(cell, { maxLength: 6 }), { maxLength: 8 }),
         fc.constantFrom('\t', ',', ';'),
@@ -253,8 +253,8 @@ describe('any table', () => {
     );
   });
 
-  it('restores every written cell', () => {
-    fc.assert(
+  it('restores every written cell', async () => {
+    await fc.assert(
       fc.property(fc.string({ minLength: 1, maxLength: 20, unit: 'binary' }), (raw) => {
         const name = raw.replace(/^[\s\u200B\uFEFF']+|[\s\u200B\uFEFF]+$/gu, '');
         fc.pre(name !== '');

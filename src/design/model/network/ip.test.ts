@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   canonicalIp,
@@ -33,11 +33,11 @@ describe('addresses', () => {
     expect(ipFamily('2001:DB8::1')).toBe('IPv6');
   });
 
-  it('have one canonical form', () => {
+  it('have one canonical form', async () => {
     expect(canonicalIp('2001:0DB8:0:0::0001')).toBe('2001:db8::1');
     expect(canonicalIp('10.0.0.1')).toBe('10.0.0.1');
     expect(canonicalIp('nonsense')).toBeUndefined();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.ipV4(), fc.ipV6()), (text) => {
         const canonical = canonicalIp(text);
         expect(canonical).toBeDefined();
@@ -101,12 +101,12 @@ describe('networks', () => {
     expect(cidrContains('nonsense', '10.0.0.1')).toBe(false);
   });
 
-  it('agree with plain arithmetic on contents and overlaps', () => {
+  it('agree with plain arithmetic on contents and overlaps', async () => {
     const number = (text: string): number =>
       text.split('.').reduce((sum, octet) => sum * 256 + Number(octet), 0);
     const first = (text: string, length: number): number =>
       Math.floor(number(text) / 2 ** (32 - length)) * 2 ** (32 - length);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.ipV4(), fc.nat(32), fc.ipV4(), fc.nat(32), (a, m, b, n) => {
         const [startA, startB] = [first(a, m), first(b, n)];
         const [endA, endB] = [startA + 2 ** (32 - m), startB + 2 ** (32 - n)];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findIntegrityIssues } from './integrity.ts';
 import { renderMessage } from '../message.ts';
@@ -140,8 +140,8 @@ describe('integrity', () => {
     ).toEqual(['endpoints[0].members[1]']);
   });
 
-  it('reports exactly the domains that contain themselves', () => {
-    fc.assert(
+  it('reports exactly the domains that contain themselves', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.option(fc.nat(12)), { maxLength: 12 }), (parents) => {
         const failureDomains = parents.map((parent, n) => ({
           id: `d${n}`,

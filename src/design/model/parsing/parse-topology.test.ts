@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { renderMessage } from '../message.ts';
 import { parseTopology, pathText } from './parse-topology.ts';
@@ -115,7 +115,7 @@ describe('parseTopology', () => {
     expect(firstIssue({ ...minimal, hosts, components })).toContain('24000 elements');
   });
 
-  it('handles any input, and accepts its own result unchanged', () => {
+  it('handles any input, and accepts its own result unchanged', async () => {
     const part = fc.jsonValue({ maxDepth: 3 });
     const anything = fc.oneof(
       part,
@@ -134,7 +134,7 @@ describe('parseTopology', () => {
         .map((parts) => ({ ...minimal, ...parts })),
     );
     let unsaid = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anything, (value) => {
         const result = parseTopology(value);
         const issues = result.ok ? [] : result.issues;

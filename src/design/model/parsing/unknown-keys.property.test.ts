@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitraryTopology } from '../../../testing/generators/arbitrary-topology.ts';
 import { countCases } from '../../../testing/generators/count-cases.ts';
@@ -20,13 +20,13 @@ function objectsIn(value: unknown, path = ''): [string, Record<string, unknown>]
 
 const freeFormPath = /^\.layout$|\.featureGates$|\.kubeadm\b/;
 
-it('names a misspelt key at any path, and no other key', () => {
+it('names a misspelt key at any path, and no other key', async () => {
   const reached = countCases(20);
   const designs = fc.oneof(
     arbitraryTopology(),
     fc.constantFrom(...templates).map((each) => each.build()),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(designs, fc.nat(), (generated, choice) => {
       const design = JSON.parse(JSON.stringify(generated)) as Topology;
       const before = unknownKeys(design);

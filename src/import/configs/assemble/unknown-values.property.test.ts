@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
@@ -50,7 +50,7 @@ const errorsOf = (design: Topology): string[] =>
 
 it('takes a value that a file does not show neither for a fault nor for a sound one', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       designs,
       fc.subarray([...values], { minLength: 1, maxLength: 3 }),
       fc.boolean(),

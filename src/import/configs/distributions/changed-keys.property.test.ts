@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parse, parseDocument, stringify } from 'yaml';
 import { buildConfigFiles, buildDistributionFiles } from '../../../bundle/bundle.ts';
@@ -21,7 +21,7 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
   'names no key in the exported files of %s',
   async (installer) => {
     await fc.assert(
-      fc.asyncProperty(arbitraryDistributionShape(installer), async (shape) => {
+      fc.property(arbitraryDistributionShape(installer), async (shape) => {
         // No file says that the API's name leads to a load balancer that the user sets up. So its
         // address is really lost, and is named.
         fc.pre(shape.setting !== 'company' || !['outside', 'cloud'].includes(shape.front ?? ''));
@@ -65,7 +65,7 @@ it.each(['k3s', 'rke2'] as const)('keeps or names each key of each %s server', a
   const pathOf = (at: number): string => `hosts/cp-${at}/etc/rancher/${id}/config.yaml`;
   const asText = (value: unknown): string => String(value).replace(/=true$/, '');
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(arbitrarySettings(id), { minLength: 2, maxLength: 3 }),
       async (servers) => {
         const { topology } = await importFiles(
@@ -104,7 +104,7 @@ it.each([
 ] as const)('names an unknown key anywhere in the files of %s', async (installer, path, places) => {
   const files = exportedFiles(distributionDesign({ installer }));
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...places), unknownKey, word, async (place, key, value) => {
+    fc.property(fc.constantFrom(...places), unknownKey, word, async (place, key, value) => {
       const document = parseDocument(files[path]!);
       document.setIn([...place.split('.'), key], { nested: [value] });
       const design = await importFiles({ ...files, [path]: String(document) });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildBundle } from '../../../bundle/bundle.ts';
 import { domainOfKind, indexTopology } from '../../../design/graph/topology-index.ts';
@@ -58,7 +58,7 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
   'reads the exported files of %s as their design',
   async (installer) => {
     await fc.assert(
-      fc.asyncProperty(arbitraryDistributionShape(installer), async (shape) => {
+      fc.property(arbitraryDistributionShape(installer), async (shape) => {
         const { front, setting, hasEtcdHosts, workers } = shape;
         const isOutside = front === 'outside' || front === 'cloud';
         const hasName =

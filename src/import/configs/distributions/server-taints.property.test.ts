@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { buildDistributionFiles } from '../../../bundle/bundle.ts';
@@ -25,20 +25,15 @@ it.each(['k3s', 'rke2'] as const)('exports the taints that the servers of %s hav
     'example.org/disk=slow:PreferNoSchedule',
   ]);
   await fc.assert(
-    fc.asyncProperty(
-      arbitraryTaints,
-      fc.boolean(),
-      fc.boolean(),
-      async (taints, hasAgent, isApart) => {
-        const line = `node-taint: ${JSON.stringify(taints)}`;
-        const { topology, lostKeys } = await importFiles({
-          ...(isApart ? rancherServers(id, '', line) : rancherServers(id, line)),
-          ...(hasAgent && agentOf(id)),
-        });
-        expect(exportedTaints(topology)).toEqual([taints, taints, taints]);
-        expect(lostKeys).not.toContain('node-taint');
-      },
-    ),
+    fc.property(arbitraryTaints, fc.boolean(), fc.boolean(), async (taints, hasAgent, isApart) => {
+      const line = `node-taint: ${JSON.stringify(taints)}`;
+      const { topology, lostKeys } = await importFiles({
+        ...(isApart ? rancherServers(id, '', line) : rancherServers(id, line)),
+        ...(hasAgent && agentOf(id)),
+      });
+      expect(exportedTaints(topology)).toEqual([taints, taints, taints]);
+      expect(lostKeys).not.toContain('node-taint');
+    }),
     { numRuns: 8, examples: [[[], true, false]] },
   );
 });

@@ -25,7 +25,9 @@ it.each<[string, Value]>([
   ['[for i, zone in var.zones : "${zone}${i}" if i > 0]', ['b1']],
   ['{ for zone in var.zones : zone => upper(zone) }["b"]', 'B'],
   ['cidrhost(cidrsubnet("10.0.0.0/16", 8, var.n), 11)', '10.0.3.11'],
-  // These need `parenthesizeValues` before parsing.
+  ['var.hosts[*].ip /* both */', ['x', 'y']],
+  ['( # first\n 1 + 2 // then\n) * /* by */ 3', 9],
+  ['{\r\n a = 1 # note\r\n b = <<END\r\n}\r\nEND\r\n c = max(1, 2)\r\n}.c', 2],
   ['{\n a = format("%s#", 1) # note\n "b" = max(1, 2)\n c : <<-END\n "\n END\n}.a', '1#'],
   ['{ a = { b = length(var.zones) }, c = [1,\n2] }.a.b', 2],
   // These cannot be evaluated from the files alone.

@@ -87,15 +87,11 @@ export class Evaluator {
       this.valueOf(node ? { node, source } : undefined, scope);
     const applyAccessors = (value: Value, [step, ...rest]: readonly Node[]): Value => {
       if (step === undefined || value === undefined) return value;
-      if (step.name === 'Splat') {
-        // After the older `.*`, an index applies to the whole list.
-        const index = sourceOf(step).startsWith('.')
-          ? rest.findIndex(({ name }) => name === 'Index')
-          : -1;
-        const each = index < 0 ? rest : rest.slice(0, index);
+      if (step.name.endsWith('Splat')) {
+        const each = childNodesOf(step).slice(1);
         this.spend(isList(value) ? value.length : 1);
         const list = (isList(value) ? value : [value]).map((item) => applyAccessors(item, each));
-        return applyAccessors(list, rest.slice(each.length));
+        return applyAccessors(list, rest);
       }
       const key =
         step.firstChild?.name === 'NewIndex'
@@ -191,17 +187,14 @@ export class Evaluator {
 }
 
 const wrappers =
-  /^(?:(?:Binary|Unary)?Operation|Conditional|LiteralValue|TemplateExpr|CollectionValue|ForExpr)$/;
+  /^(?:(?:Binary|Unary)?Operation|Conditional|LiteralValue|TemplateExpr|CollectionValue|ForExpr|Splat)$/;
 
-/**
- * Returns the terms and operators of an expression in source order. The parse tree has wrong
- * precedence, because its grammar is made for editors: `a.b + c.d * 2` becomes `(a.b + c).d * 2`.
- */
+/** Returns the terms, accessors and operators of an expression in source order. */
 function flattenExpression(expression: Node): Node[] {
   const nodes: Node[] = [];
   const open = childNodesOf(expression).toReversed();
   for (let node = open.pop(); node !== undefined; node = open.pop()) {
-    const isGroup = node.prevSibling?.name === '(' || node.nextSibling?.name === ')';
+    const isGroup = open.at(-1)?.name === ')';
     if (wrappers.test(node.name) || (node.name === 'Expression' && !isGroup))
       open.push(...childNodesOf(node).toReversed());
     else if (node.name !== '(' && node.name !== ')') nodes.push(node);

@@ -1,5 +1,4 @@
 import { hclLanguage } from 'codemirror-lang-hcl';
-import { parenthesizeValues } from './parenthesize-values.ts';
 
 export type Node = ReturnType<typeof hclLanguage.parser.parse>['topNode'];
 
@@ -19,18 +18,19 @@ export interface HclInputBlock {
   readonly blocks: readonly HclInputBlock[];
 }
 
+/** The children of a node, without comments. */
 export function childNodesOf(node: Node): Node[] {
   const children: Node[] = [];
-  for (let each = node.firstChild; each !== null; each = each.nextSibling) children.push(each);
+  for (let each = node.firstChild; each !== null; each = each.nextSibling)
+    if (each.name !== 'Comment') children.push(each);
   return children;
 }
 
 /** Returns the file as a block, and the line of its first syntax error. */
 export function parseHcl(
-  text: string,
+  source: string,
   file: string,
 ): { body: HclInputBlock; wrong: number | undefined } {
-  const source = parenthesizeValues(text);
   const tree = hclLanguage.parser.parse(source);
   const textOf = ({ from, to }: Node): string => source.slice(from, to);
   // `lineAt` counts lines incrementally, which works because blocks are visited in source order.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { elementsToTsv } from '../../../design/commands/table/write-rows.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
@@ -55,10 +55,10 @@ const changedLists = fc.oneof(
     ),
 );
 
-it('changes the design or asks for a confirmation, if a plain list gets another word, line or column', () => {
+it('changes the design or asks for a confirmation, if a plain list gets another word, line or column', async () => {
   const before = designFromPastedHosts(textOf(plain, ','));
   expect(before.checks.leftOut).toBeUndefined();
-  fc.assert(
+  await fc.assert(
     fc.property(changedLists, gaps, (rows, gap) => {
       expect(designFromPastedHosts(textOf(rows, gap))).not.toEqual(before);
       expect(
@@ -69,9 +69,9 @@ it('changes the design or asks for a confirmation, if a plain list gets another 
   );
 });
 
-it('stores no unused cell and no unused line', () => {
+it('stores no unused cell and no unused line', async () => {
   const secret = fc.constantFrom('root/Winter24!', 'Winter24', 'winter-24', 'pw is Winter24');
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom('Credentials', 'Kennwort', 'iLO', 'Remarks', 'Status'),
       fc.array(secret, { minLength: 4, maxLength: 4 }),
@@ -88,9 +88,9 @@ it('stores no unused cell and no unused line', () => {
   );
 });
 
-it('reads each table that Quorate writes without a point to confirm, whatever the names are', () => {
+it('reads each table that Quorate writes without a point to confirm, whatever the names are', async () => {
   const designs = templates.map(({ build }) => build()).filter(({ hosts }) => hosts[0]);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...designs),
       fc.constantFrom('', 'old-', 'x9.'),
@@ -108,14 +108,14 @@ it('reads each table that Quorate writes without a point to confirm, whatever th
   );
 });
 
-it('gives each worker its row, also in a later paste that moves it', () => {
+it('gives each worker its row, also in a later paste that moves it', async () => {
   const racks = fc.array(fc.constantFrom('r1', 'r2', 'r9'), { minLength: 6, maxLength: 6 });
   const listOf = (all: readonly string[]): string =>
     textOf(
       [...plain, ...all.map((rack, at) => [`wk${at}`, `10.0.1.${at + 1}`, 'worker', rack])],
       ',',
     );
-  fc.assert(
+  await fc.assert(
     fc.property(racks, racks, fc.nat(6), (first, second, count) => {
       const start = designFromPastedHosts(listOf(first.slice(0, count)));
       const expected = second.map((rack, at) => `wk${at} 10.0.1.${at + 1} worker ${rack}`);

@@ -1,5 +1,5 @@
 /** kube-vip on the masters and a row for the VIP are two statements about one endpoint. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { listedUnknownFacts } from '../../../design/model/provenance/unknown-facts.ts';
@@ -63,7 +63,7 @@ it('the true answer removes the empty kube-vip of a stored design', () => {
 
 it('no true answer leaves two endpoints for one address', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom('k8s.shop.net', '-', 'vip', 'api', 'k8s-vip'),
       fc.constantFrom(
         'VIP',

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withDrawingConfirmed } from '../../../testing/imports/opened-text.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
@@ -35,8 +35,8 @@ function flowchartWith(lines: readonly string[][], hypervisors: readonly string[
   };
 }
 
-it('is never green if a red design has its hypervisors drawn as shapes with lines', () => {
-  fc.assert(
+it('is never green if a red design has its hypervisors drawn as shapes with lines', async () => {
+  await fc.assert(
     fc.property(layouts, ({ masters, isStacked, names: labels, places }) => {
       const builder = isStacked
         ? topology().stacked(masters)

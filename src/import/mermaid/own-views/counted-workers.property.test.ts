@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../../cli/input/mermaid-parser.ts';
 import { domainChain, hostOf, indexTopology } from '../../../design/graph/topology-index.ts';
@@ -41,7 +41,7 @@ function workersOf(design: Topology, withAddresses: boolean): string[] {
 
 it('imports counted workers from the copied text with their names and locations', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       lists,
       fc.constantFrom('cluster', 'cluster', 'failure-domains'),
       fc.record({

@@ -113,24 +113,22 @@ const namedEntities = new Map([
  * removed.
  */
 export function plainLabel(html: string): string {
-  return (
-    withoutMarkdown(html)
-      .replace(/<br\s*\/?>|\\n/gi, '\n')
-      .replace(/(^|\s)(?:fa[bklrs]?|mdi|logos):[\w-]+/g, '$1')
-      .replace(/<\/?[A-Za-z][^<>]*>/g, '')
-      .replace(/ﬂ°(°?)(\w+)¶ß|&(#?)(\w+);/g, (all, digits, mermaid, hash, named) => {
-        const numeric = digits === '°' || hash === '#';
-        const name = String(mermaid ?? named);
-        return (numeric ? characterOf(name) : namedEntities.get(name)) ?? all;
-      })
-      // Removes zero-width spaces, which the export inserts so that Mermaid does not read a name as
-      // an icon or a formula.
-      .replaceAll('\u200b', '')
-      .split('\n')
-      .map((line) => line.replace(/\s+/g, ' ').trim())
-      .join('\n')
-      .trim()
-  );
+  return withoutMarkdown(html)
+    .replace(/<br\s*\/?>|\\n/gi, '\n')
+    .replace(/(^|\s)(?:fa[bklrs]?|mdi|logos):[\w-]+/g, '$1')
+    .replace(/<\/?[A-Za-z][^<>]*>/g, '')
+    .replace(/ﬂ°(°?)(\w+)¶ß|&(#?)(\w+);/g, (all, digits, mermaid, hash, named) => {
+      const numeric = digits === '°' || hash === '#';
+      const name = String(mermaid ?? named);
+      return (numeric ? characterOf(name) : namedEntities.get(name)) ?? all;
+    })
+    // Removes zero-width spaces, which the export inserts so that Mermaid does not read a name as
+    // an icon or a formula.
+    .replaceAll('\u200b', '')
+    .split('\n')
+    .map((line) => line.replace(/\s+/g, ' ').trim())
+    .join('\n')
+    .trim();
 }
 
 /** Removes Markdown marks, and the backticks that Mermaid keeps in labels from `@{ label }`. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { isUnfinished } from '../../../design/graph/sketch.ts';
@@ -49,9 +49,9 @@ function randomEdit(index: TopologyIndex, choose: Choose): TopologyIndex {
     : indexTopology(withoutNeedlessAcceptances(indexTopology(next)));
 }
 
-it('hides only problems that the user saw, and blames only losses that are not accepted', () => {
+it('hides only problems that the user saw, and blames only losses that are not accepted', async () => {
   const [stayed, turnedRed] = [countCases(30), countCases(15)];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.noBias(smallClusters), choices, (design, numbers) => {
       const red = indexTopology(design);
       const acceptance = lossAcceptanceOf(red);
@@ -91,9 +91,9 @@ it('hides only problems that the user saw, and blames only losses that are not a
   );
 });
 
-it('ends each later red with the first buttons, which add no error', () => {
+it('ends each later red with the first buttons, which add no error', async () => {
   const [repaired, withinLocations] = [countCases(10), countCases(3)];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.noBias(smallClusters), choices, (design, numbers) => {
       const acceptance = lossAcceptanceOf(indexTopology(design));
       fc.pre(acceptance !== undefined);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { planGrowLayer, planShrinkLayer } from '../../../design/commands/layers/count-layer.ts';
 import { commandLabel } from '../../../design/commands/labels/describe-command.ts';
@@ -93,14 +93,14 @@ function textsWithStoredNames(given: Topology, resultsOf: (design: Topology) => 
   return { offPage: offPage!, onPage: onPage! };
 }
 
-it('calls every role as its card does, except in problems about stored names', () => {
+it('calls every role as its card does, except in problems about stored names', async () => {
   const count = countCases();
   const property = fc.property(designs, (design) => {
     const { offPage, onPage } = textsWithStoredNames(design, pageResultsOf);
     if (offPage.length > 0) count(design);
     expect(onPage).toEqual([]);
   });
-  fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
 });
 
 it('does so for the examples of every rule', () => {
@@ -114,7 +114,7 @@ it('does so for the examples of every rule', () => {
   expect(texts.flatMap(({ onPage }) => onPage)).toEqual([]);
 });
 
-it('never gives a stopped role the headline of its lost host, unless it is alone there', () => {
+it('never gives a stopped role the headline of its lost host, unless it is alone there', async () => {
   const count = countCases();
   const property = fc.property(designs, fc.boolean(), (generated, isNamedLikeHost) => {
     const drawn = indexTopology(generated);
@@ -135,5 +135,5 @@ it('never gives a stopped role the headline of its lost host, unless it is alone
       }
     }
   });
-  fc.assert(property, { numRuns: 40 });
+  await fc.assert(property, { numRuns: 40 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { elementCollections, type Topology } from '../../../design/model/topology.ts';
@@ -13,9 +13,9 @@ const roles = fc.constantFrom('control-plane' as const, 'worker', 'load-balancer
 const rolesOn = (design: Topology, host: string) =>
   (indexTopology(design).componentsOnHost.get(host) ?? []).map(({ kind }) => kind);
 
-it('never changes the roles of a host with a click on Master, Worker or Load balancer', () => {
+it('never changes the roles of a host with a click on Master, Worker or Load balancer', async () => {
   const added = countCases(30);
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryDesign, fc.nat(), roles, (design, at, kind) => {
       const stores = { document: createDocumentStore('a', design), session: createSessionStore() };
       const ids = elementCollections.flatMap((list) => design[list].map(({ id }) => id));

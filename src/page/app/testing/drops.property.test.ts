@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { nextSketchStep } from '../../../design/commands/layers/sketch-steps.ts';
 import { switchEndpoint } from '../../../design/commands/layers/switch-endpoint.ts';
@@ -15,16 +15,16 @@ const usualCards = (
 
 const green = /^Survives /;
 
-it('the main button leads to green after any drops, and never raises the number of errors', () => {
-  fc.assert(
+it('the main button leads to green after any drops, and never raises the number of errors', async () => {
+  await fc.assert(
     fc.property(arbitraryDrops(1, 12), (all) => {
       expect(new LineUser().dropFromPalette(all).reachGreen()).toMatch(green);
     }),
   );
 });
 
-it('the main button leads to green after any deletions too', () => {
-  fc.assert(
+it('the main button leads to green after any deletions too', async () => {
+  await fc.assert(
     fc.property(arbitraryDrops(3, 12), fc.array(fc.nat(), { maxLength: 3 }), (all, deletions) => {
       const user = new LineUser().dropFromPalette(all);
       for (const at of deletions) {
@@ -37,8 +37,8 @@ it('the main button leads to green after any deletions too', () => {
   );
 });
 
-it('two load balancers and three masters in any order are green after one click', () => {
-  fc.assert(
+it('two load balancers and three masters in any order are green after one click', async () => {
+  await fc.assert(
     fc.property(fc.shuffledSubarray(usualCards, { minLength: 5 }), (order) => {
       const { index } = new LineUser().dropFromPalette(order);
       const choices = nextSketchStep(index)?.choices ?? [];
@@ -54,9 +54,9 @@ it('two load balancers and three masters in any order are green after one click'
   );
 });
 
-it('the main button leads to green with each kind of API address', () => {
+it('the main button leads to green with each kind of API address', async () => {
   const kinds = fc.constantFrom(...endpointKinds);
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryDrops(0, 8), kinds, arbitraryDrops(0, 4), (before, kind, after) => {
       const user = new LineUser().dropFromPalette([
         ...before,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Command } from '../../../design/commands/command.ts';
 import { commandLabel } from '../../../design/commands/labels/describe-command.ts';
 import { nextSketchStep } from '../../../design/commands/layers/sketch-steps.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DesignDraft } from '../../../design/commands/draft.ts';
 import { growLayer } from '../../../design/commands/layers/grow.ts';
@@ -76,9 +76,9 @@ const masters = ['master-1', 'master-2', 'master-3'];
 const threeMasters = (user = new LineUser()): LineUser =>
   dropCards(user, 'control-plane', 'control-plane', 'control-plane');
 
-it('the same gestures with zones, racks or hypervisors give the same placement and frames', () => {
+it('the same gestures with zones, racks or hypervisors give the same placement and frames', async () => {
   const spread = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(arbitraryGesture, { minLength: 6, maxLength: 16 }), (gestures) => {
       const [zones, ...others] = (['zone', 'rack', 'hypervisor'] as const).map((kind) => {
         const user = drawWithLocationKind(kind, gestures);

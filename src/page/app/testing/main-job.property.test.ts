@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildDesignBundle } from '../../../bundle/design-bundle.ts';
 import { readinessOf } from '../../../bundle/draft/readiness.ts';
@@ -160,8 +160,8 @@ function fixAllProblems(user: LineUser): void {
   user.fail('The way does not end');
 }
 
-it('leads to “Ready to install” after any drops and anything in Hosts', () => {
-  fc.assert(
+it('leads to “Ready to install” after any drops and anything in Hosts', async () => {
+  await fc.assert(
     fc.property(
       fc.array(arbitraryDrop, { minLength: 1, maxLength: 8, size: 'max' }),
       fc.boolean(),

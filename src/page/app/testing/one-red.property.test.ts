@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { makeDesign, making } from '../../../../tools/check/made-designs.ts';
 import { runCli } from '../../../cli/testing/run-here.ts';
@@ -30,7 +30,7 @@ it('shows the cause in the colour of the verdict, and red exactly if the default
     arbitraryDesign,
   );
   const waived = fc.constantFrom(0, 0, 0, 1, 5);
-  const property = fc.asyncProperty(designs, waived, async (source, times) => {
+  const property = fc.property(designs, waived, async (source, times) => {
     const design = withCausesWaived(await source, times);
     const index = indexTopology(design);
     fc.pre(!isUnfinished(index));

@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { companyCount } from '../../../testing/reviews/company-list.ts';
 import { reviewEdits, ReviewSession } from '../../../testing/reviews/review-session.ts';
 import { lineOffers } from './line-offers.ts';
 
-it('keeps what the user has typed through a review, and has a way out of each red verdict', () => {
+it('keeps what the user has typed through a review, and has a way out of each red verdict', async () => {
   const step = fc.tuple(fc.constantFrom(...reviewEdits), fc.nat(419));
   const steps = fc.array(step, { minLength: 10, maxLength: 25 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(companyCount - 1), steps, (company, list) => {
       const session = new ReviewSession(company, lineOffers);
       for (const [edit, n] of list) session.step(edit, n);

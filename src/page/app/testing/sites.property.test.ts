@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { renderMessage, type Message } from '../../../design/model/message.ts';
 import { countCases } from '../../../testing/generators/count-cases.ts';
@@ -55,7 +55,7 @@ const picks = fc.array(fc.nat(11), { minLength: 30, maxLength: 30 });
 it('ends green with any answers, repeats no step, and offers nothing that was denied', () => {
   const denial = countCases();
   return fc.assert(
-    fc.asyncProperty(hostList, picks, async (list, numbers) => {
+    fc.property(hostList, picks, async (list, numbers) => {
       const user = await userAfterPasting(list);
       const shown = new Set<string>();
       let isVipDenied = false;
@@ -92,7 +92,7 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
 
 it('gives each choice the verdict and the hosts that it announced, and a way on to green', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       hostList,
       fc.array(fc.nat(20), { minLength: 1, maxLength: 2 }),
       async (list, numbers) => {

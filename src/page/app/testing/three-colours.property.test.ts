@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { DesignDraft } from '../../../design/commands/draft.ts';
 import { growLayer } from '../../../design/commands/layers/grow.ts';
@@ -48,9 +48,9 @@ const designs = fc.oneof({ weight: 2, arbitrary: checked }, arbitrarySoundDesign
 const numRuns = Math.max(80, fc.readConfigureGlobal().numRuns ?? 0);
 const language = 'en';
 
-it('shows each loss in one colour everywhere, and the worst of them in the verdict', () => {
+it('shows each loss in one colour everywhere, and the worst of them in the verdict', async () => {
   const seen = { green: countCases(3), amber: countCases(), red: countCases() };
-  fc.assert(
+  await fc.assert(
     fc.property(designs, (design) => {
       const index = indexTopology(design);
       const said = judge(index);
@@ -94,9 +94,9 @@ it('shows each loss in one colour everywhere, and the worst of them in the verdi
   );
 });
 
-it('has a repair for lost requests', () => {
+it('has a repair for lost requests', async () => {
   const seen = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(checked, (design) => {
       const index = indexTopology(design);
       fc.pre(judge(index).losesRequests && judge(index).state !== 'depends');
@@ -119,9 +119,9 @@ it('has a repair for lost requests', () => {
   );
 });
 
-it('says why, if another load balancer raises the downtime', () => {
+it('says why, if another load balancer raises the downtime', async () => {
   const worse = countCases(3);
-  fc.assert(
+  await fc.assert(
     fc.property(designs, fc.boolean(), (design, isBlind) => {
       const index = indexTopology(design);
       fc.pre(index.loadBalancers.length > 0 && describeLikelyDowntime(index) !== undefined);

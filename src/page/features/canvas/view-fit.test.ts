@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   canvasFrameFor,
@@ -36,7 +36,7 @@ describe('canvasFrameFor', () => {
     expect(lefts).toEqual([0, 96]);
   });
 
-  it('puts every drawing below an answer of any height', () => {
+  it('puts every drawing below an answer of any height', async () => {
     const [extent, answers] = [
       fc.integer({ min: 1, max: 4000 }),
       fc.integer({ min: 40, max: 240 }),
@@ -47,7 +47,7 @@ describe('canvasFrameFor', () => {
       // The answer begins 12 pixels below the edge.
       return fitViewport({ x: 0, y: 0, width, height }, room, zooms).y > 12 + answer;
     });
-    expect(fc.check(isBelow)).toMatchObject({ failed: false });
+    await expect(fc.assert(isBelow)).resolves.toBeUndefined();
   });
 });
 
@@ -78,7 +78,7 @@ describe('fitViewport', () => {
     expect(view.y + 50).toBe(48);
   });
 
-  it('shows the whole drawing if it fits at the minimum zoom', () => {
+  it('shows the whole drawing if it fits at the minimum zoom', async () => {
     const coordinate = fc.integer({ min: -5000, max: 5000 });
     const extent = fc.integer({ min: 1, max: 4000 });
     const inView = fc.property(coordinate, coordinate, extent, extent, (x, y, w, h) => {
@@ -86,7 +86,7 @@ describe('fitViewport', () => {
       const view = fitViewport(bounds, frame, zooms);
       return isInView(bounds, view, frame) && isClearOfControls(bounds, view, frame);
     });
-    expect(fc.check(inView)).toMatchObject({ failed: false });
+    await expect(fc.assert(inView)).resolves.toBeUndefined();
   });
 });
 
@@ -119,11 +119,11 @@ describe('panToReveal', () => {
     expect(panToReveal(above, drawing, view, frame)).toEqual({ x: 0, y: 520, zoom: 1 });
   });
 
-  it('shows the requested shapes, or the centre if they are too large', () => {
+  it('shows the requested shapes, or the centre if they are too large', async () => {
     const coordinate = fc.integer({ min: -5000, max: 5000 });
     const extent = fc.integer({ min: 1, max: 450 });
     const zoom = fc.double({ min: 0.1, max: 1, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(coordinate, coordinate, extent, extent, zoom, (x, y, width, height, at) => {
         const bounds = { x, y, width, height };
         const drawing = { x: -5000, y: -5000, width: 11_000, height: 11_000 };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
@@ -56,7 +56,7 @@ async function documentsOf(workspace: ReturnType<typeof workspaceOf>): Promise<s
 
 it('exports no document or Mermaid text with a value that it does not show', async () => {
   await fc.assert(
-    fc.asyncProperty(designs, async (design) => {
+    fc.property(designs, async (design) => {
       const workspace = workspaceOf(design);
       const { picture, diagram } = designSummaryPage(indexTopology(design), 'en');
       for (const text of await documentsOf(workspace)) {
@@ -73,13 +73,13 @@ it('exports no document or Mermaid text with a value that it does not show', asy
 });
 
 it('puts the design into every document of a user who asks for it', async () => {
-  const design = fc.sample(designs, 1)[0]!;
+  const design = (await fc.sample(designs, { numRuns: 1 }))[0]!;
   for (const text of await documentsOf(workspaceOf(design, { includeDesign: true })))
     expect(hiddenValuesIn(text, '')).toContain(design.cluster.sshUser);
 });
 
-it('copies an unapplied Mermaid draft only in its panel', () => {
-  const workspace = workspaceOf(fc.sample(designs, 1)[0]!);
+it('copies an unapplied Mermaid draft only in its panel', async () => {
+  const workspace = workspaceOf((await fc.sample(designs, { numRuns: 1 }))[0]!);
   const present = mermaidToCopy(workspace, 'design');
   const draft = { text: 'flowchart TD\nold', drawn: { text: '', shapes: new Map(), notes: [] } };
   mermaidWork.setState({ one: { drafts: { cluster: draft } } });

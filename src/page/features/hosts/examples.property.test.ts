@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import type { Command } from '../../../design/commands/command.ts';
@@ -66,13 +66,13 @@ const ways: Readonly<Record<string, (index: TopologyIndex) => Edits>> = {
       .map(({ commands }) => commands),
 };
 
-it('marks each address that an edit makes up', () => {
+it('marks each address that an edit makes up', async () => {
   let madeUp = 0;
   const steps = fc.array(fc.tuple(fc.constantFrom(...Object.keys(ways)), fc.nat()), {
     minLength: 1,
     maxLength: 4,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(designs, steps, (start, chosen) => {
       const real = new Set(addressesIn(start));
       let design = start;

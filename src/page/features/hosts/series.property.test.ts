@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { buildDesignBundleInSteps } from '../../../bundle/design-bundle.ts';
 import { applyCommand } from '../../../design/commands/apply.ts';
@@ -89,9 +89,9 @@ function waysToName(index: TopologyIndex, nameOf: (at: number) => string): (Comm
   ];
 }
 
-it('gives no host the code of another site, and marks each name that it makes up', () => {
+it('gives no host the code of another site, and marks each name that it makes up', async () => {
   let continued = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(designs, ({ design, codeAt, nameOf }) => {
       const typed = new Set(design.hosts.flatMap(({ name }, at) => [name, nameOf(at)]));
       for (const command of waysToName(indexTopology(design), nameOf)) {
@@ -169,9 +169,9 @@ function typeAll(
   }, start);
 }
 
-it('changes no confirmed cell, and leaves each followed one open until it is kept', () => {
+it('changes no confirmed cell, and leaves each followed one open until it is kept', async () => {
   let followed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(sketches, entries, (start, all) => {
       const design = typeAll(start, all, (before, after) => {
         if (before.value === after.value) return;
@@ -194,8 +194,8 @@ it('changes no confirmed cell, and leaves each followed one open until it is kep
   expect(followed).toBeGreaterThan(100);
 });
 
-it('changes no other cell of an imported cluster, even when all its facts are entered', () => {
-  fc.assert(
+it('changes no other cell of an imported cluster, even when all its facts are entered', async () => {
+  await fc.assert(
     fc.property(sketches, entries, fc.nat(2), (start, all, answered) => {
       const unknown = [{ fact: 'kubernetes-version' }, { fact: 'other-files' }];
       const answers: Command[] = [
@@ -239,8 +239,8 @@ function enterOrderOf(design: Topology): string[] {
   return keys;
 }
 
-it('visits every name and then every address with Enter, whatever was typed', () => {
-  fc.assert(
+it('visits every name and then every address with Enter, whatever was typed', async () => {
+  await fc.assert(
     fc.property(sketches, entries, (start, all) => {
       expect(enterOrderOf(typeAll(start, all, () => undefined))).toEqual([
         ...[...start.failureDomains, ...start.hosts].map(({ id }) => `name ${id}`),
@@ -251,8 +251,8 @@ it('visits every name and then every address with Enter, whatever was typed', ()
   );
 });
 
-it('renames no host with a real address, nor its location, after another name', () => {
-  fc.assert(
+it('renames no host with a real address, nor its location, after another name', async () => {
+  await fc.assert(
     fc.property(sketches, fc.nat(), fc.constantFrom(...texts.name), (start, row, name) => {
       const { id, failureDomain } = start.hosts[row % start.hosts.length]!;
       const design = typeAddress(start, id, '10.0.0.11');

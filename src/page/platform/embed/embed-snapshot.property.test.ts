@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { languages } from '../../../design/model/message.ts';
@@ -32,9 +32,9 @@ const looks = (['light', 'dark'] as const).flatMap((theme) =>
   [false, true].map((isUpright) => ({ theme, isUpright })),
 );
 
-it('shows the drawing and the verdict of the whole design', () => {
+it('shows the drawing and the verdict of the whole design', async () => {
   const designs = fc.oneof(ordinaryDesign, arbitraryDesign, arbitraryTopology());
-  fc.assert(
+  await fc.assert(
     fc.property(designs, anyParts, (design, parts) => {
       const [index, assessment] = [indexTopology(design), assess(design)];
       const severityOf = severitiesByElement(assessment.diagnostics);
@@ -54,8 +54,8 @@ it('shows the drawing and the verdict of the whole design', () => {
   );
 });
 
-it('holds no value that it does not show', () => {
-  fc.assert(
+it('holds no value that it does not show', async () => {
+  await fc.assert(
     fc.property(ordinaryDesign.map(withTracedValues), anyParts, (design, parts) => {
       const word = encodeSnapshot(design, assess(design), parts);
       const shown = decodeSnapshot(word)!.views.flatMap(({ title, verdict, wide, upright }) => [
@@ -73,8 +73,8 @@ it('holds no value that it does not show', () => {
   );
 });
 
-it('masks secrets and hidden addresses in the title and the verdict', () => {
-  const design = fc.sample(ordinaryDesign, { numRuns: 1, seed: 1 })[0]!;
+it('masks secrets and hidden addresses in the title and the verdict', async () => {
+  const design = (await fc.sample(ordinaryDesign, { numRuns: 1, seed: 1 }))[0]!;
   const hosts = design.hosts.map((host, at) => ({ ...host, name: `10.77.0.${at + 1}` }));
   const metadata = { ...design.metadata, name: 'prod 10.77.0.0/24 password: hunter2' };
   const [onlyMaster] = design.components.filter(({ kind }) => kind === 'control-plane');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzyMatch } from './fuzzy.ts';
 
@@ -38,8 +38,8 @@ describe('fuzzyMatch', () => {
     expect(fuzzyMatch('  ', 'anything')).toBeUndefined();
   });
 
-  it('marks positions in the original text, in any script', () => {
-    fc.assert(
+  it('marks positions in the original text, in any script', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: 'grapheme', maxLength: 40 }),
         fc.nat(),

@@ -1,5 +1,5 @@
 import { Text } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { markerSpan } from './decorations.ts';
 import { smallestTextEdit } from './mount.ts';
@@ -32,9 +32,9 @@ describe('replacement', () => {
     expect(smallestTextEdit('same', 'same')).toBeUndefined();
   });
 
-  it('always turns the one text into the other', () => {
+  it('always turns the one text into the other', async () => {
     const text = fc.string({ unit: fc.constantFrom('a', 'b', '\n'), maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (before, after) => {
         const change = smallestTextEdit(before, after);
         const result = change

@@ -1,6 +1,6 @@
 import type { Language } from '@codemirror/language';
 import { highlightTree, tagHighlighter, tags } from '@lezer/highlight';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { haproxy, keepalived, markdown, mermaid } from './stream-modes.ts';
 
@@ -88,9 +88,9 @@ describe.each([
   ['mermaid', mermaid],
   ['markdown', markdown],
 ])('%s', (_name, language) => {
-  it('reaches the end of any text', () => {
+  it('reaches the end of any text', async () => {
     const unit = fc.constantFrom(...'ab1 \t\n#!%"\'`{}[]()|-=.*_>:~/\\&图');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit, maxLength: 60 }), (text) => {
         expect(language.parser.parse(text).length).toBe(text.length);
       }),

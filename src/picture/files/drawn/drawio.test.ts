@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitraryDesign } from '../../../testing/generators/arbitrary-design.ts';
 import { hostileDesign, quickPainter } from '../../../testing/outputs/doc-job.ts';
@@ -46,8 +46,8 @@ it('shows names as text, although labels are HTML', () => {
   expect(labels.map(({ textContent }) => textContent).join()).toContain('<script>');
 });
 
-it('refers only to cells that exist, in any design', () => {
-  fc.assert(
+it('refers only to cells that exist, in any design', async () => {
+  await fc.assert(
     fc.property(arbitraryDesign, (design) => {
       const { cells } = cellsOf(design);
       const named = [...cells.values()].flatMap((cell) =>

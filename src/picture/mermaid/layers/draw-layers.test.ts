@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { topologySchema, type Topology } from '../../../design/model/topology.ts';
@@ -126,7 +126,7 @@ it('says that clients use only the load balancer that can hold their VIP', () =>
   expect(textOf(design)).toMatch(/layer-balancers\[.*uses 1 of 2[^]*\|to lb-1\|/);
 });
 
-it('lets no arrow name just one load balancer if their frame needs any one of them', () => {
+it('lets no arrow name just one load balancer if their frame needs any one of them', async () => {
   const fronts = ['unknown', 'none', 'sketch', 'vip', 'dns', 'direct'] as const;
   const choices = fc.record({
     front: fc.constantFrom(...fronts),
@@ -135,7 +135,7 @@ it('lets no arrow name just one load balancer if their frame needs any one of th
   });
   const balanced = ordinaryDesign.filter(({ endpoints }) => endpoints[0]?.kind === 'vip');
   const count = countCases(20);
-  fc.assert(
+  await fc.assert(
     fc.property(balanced, choices, (built, { front, reached, namedHost }) => {
       const design = structuredClone(built);
       const { loadBalancers } = indexTopology(built);

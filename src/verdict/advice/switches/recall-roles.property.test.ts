@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { planGrowLayer } from '../../../design/commands/layers/count-layer.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
@@ -86,9 +86,9 @@ function everythingAbout(design: Topology, name: string) {
   };
 }
 
-it('gives a returning host everything that was typed for it', () => {
+it('gives a returning host everything that was typed for it', async () => {
   const kinds = fc.constantFrom<ComponentKind>('load-balancer', 'control-plane', 'etcd', 'worker');
-  fc.assert(
+  await fc.assert(
     fc.property(kinds, fc.boolean(), fc.gen(), (kind, isStacked, draw) => {
       const front = topology().zones(3).loadBalancers(3).workers(3);
       const masters = isStacked ? front.stacked(3) : front.controlPlanes(3).externalEtcd(3);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BddManager, no, yes, type Bdd } from './bdd.ts';
 import { atLeastFailed, type Chain } from './failure-chains.ts';
@@ -31,8 +31,8 @@ function bddOfSets(bdds: BddManager, members: ReadonlySet<number>): Bdd {
 const anyFunction = fc.uniqueArray(fc.nat(2 ** events - 1)).map((list) => new Set(list));
 
 describe('BddManager', () => {
-  it('computes and, or, not and if-then-else', () => {
-    fc.assert(
+  it('computes and, or, not and if-then-else', async () => {
+    await fc.assert(
       fc.property(anyFunction, anyFunction, anyFunction, (a, b, c) => {
         const bdds = new BddManager(10_000);
         const [f, g, h] = [a, b, c].map((members) => bddOfSets(bdds, members)) as [Bdd, Bdd, Bdd];
@@ -49,8 +49,8 @@ describe('BddManager', () => {
     );
   });
 
-  it('uses one node per function, however it was built', () => {
-    fc.assert(
+  it('uses one node per function, however it was built', async () => {
+    await fc.assert(
       fc.property(anyFunction, anyFunction, (a, b) => {
         const bdds = new BddManager(10_000);
         const [f, g] = [bddOfSets(bdds, a), bddOfSets(bdds, b)];
@@ -85,8 +85,8 @@ describe('BddManager', () => {
 });
 
 describe('MinimalSolutions', () => {
-  it('finds the minimal sets of any function', () => {
-    fc.assert(
+  it('finds the minimal sets of any function', async () => {
+    await fc.assert(
       fc.property(anyFunction, (members) => {
         const bdds = new BddManager(10_000);
         const solutions = new MinimalSolutions(bdds, 10_000);
@@ -135,11 +135,11 @@ describe('atLeastFailed', () => {
     expect(wronglyEvaluatedSets(chains)).toEqual(none(chains));
   });
 
-  it('counts any chains', () => {
+  it('counts any chains', async () => {
     const chain = fc
       .uniqueArray(fc.nat(events - 1), { maxLength: 4 })
       .map((list) => list.sort((a, b) => a - b));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(chain, { maxLength: 5 }), (chains) => {
         expect(wronglyEvaluatedSets(chains)).toEqual(none(chains));
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   arbitraryDesign,
@@ -154,8 +154,8 @@ function relativeError(found: number | undefined, expected: number): number {
 }
 
 describe('the exact analysis against every set of failures', () => {
-  it('finds the probability of every service', () => {
-    fc.assert(
+  it('finds the probability of every service', async () => {
+    await fc.assert(
       fc.property(assumedDesign, (topology) => {
         const plan = failureModelOf(indexTopology(topology));
         const events = failureEventsOf(plan);
@@ -169,8 +169,8 @@ describe('the exact analysis against every set of failures', () => {
     );
   });
 
-  it('finds exactly the minimal cut sets, even if more failures help', () => {
-    fc.assert(
+  it('finds exactly the minimal cut sets, even if more failures help', async () => {
+    await fc.assert(
       fc.property(assumedDesign, (topology) => {
         const index = indexTopology(topology);
         const events = failureEventsOf(failureModelOf(index));
@@ -200,9 +200,9 @@ describe('the exact analysis against every set of failures', () => {
     );
   });
 
-  it('computes the importance of each element', () => {
+  it('computes the importance of each element', async () => {
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(assumedDesign, (topology) => {
         const index = indexTopology(topology);
         const events = failureEventsOf(failureModelOf(index));
@@ -225,8 +225,8 @@ describe('the exact analysis against every set of failures', () => {
     );
   });
 
-  it('agrees with the independent implementation of “survives”', () => {
-    fc.assert(
+  it('agrees with the independent implementation of “survives”', async () => {
+    await fc.assert(
       fc.property(
         assumedDesign,
         fc.array(fc.nat(), { minLength: 1, maxLength: 12 }),

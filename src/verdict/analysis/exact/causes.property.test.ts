@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import {
@@ -10,8 +10,8 @@ import { evaluateScenario } from '../evaluate.ts';
 import { availabilityOf } from './availability.ts';
 import { explainDowntime } from './describe-causes.ts';
 
-it('lists fatal combinations whose downtimes add up to that of the design', () => {
-  fc.assert(
+it('lists fatal combinations whose downtimes add up to that of the design', async () => {
+  await fc.assert(
     fc.property(withImportedVariants(fc.oneof(arbitrarySoundDesign, arbitraryDesign)), (design) => {
       const index = indexTopology(design);
       const { causes, otherMinutes } = explainDowntime(index)!;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
@@ -72,7 +72,7 @@ describe('groupCutSets', () => {
     expect(group?.count).toBe(12);
   });
 
-  it('represents exactly the given sets', () => {
+  it('represents exactly the given sets', async () => {
     const anySets = fc
       .tuple(fc.integer({ min: 1, max: 4 }), fc.array(fc.array(fc.nat(7)), { maxLength: 40 }))
       .map(([order, lists]) => {
@@ -80,7 +80,7 @@ describe('groupCutSets', () => {
         const right = sets.filter(({ length }) => length === order);
         return [...new Map(right.map((set) => [set.join(' '), set])).values()];
       });
-    fc.assert(
+    await fc.assert(
       fc.property(anySets, (sets) => {
         const groups = groupCutSets(sets, nameOf);
         const told = groups.flatMap(expandGroup);

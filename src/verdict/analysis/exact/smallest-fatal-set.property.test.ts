@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   arbitraryDesign,
@@ -43,8 +43,8 @@ function bruteForceCutSet(
 it.each([
   ['a decision diagram', 100_000],
   ['a search, if the diagram is too large', 2],
-])('finds the first smallest set with %s', (_, mostNodes) => {
-  fc.assert(
+])('finds the first smallest set with %s', async (_, mostNodes) => {
+  await fc.assert(
     fc.property(
       withImportedVariants(fc.oneof(arbitraryDesign, arbitrarySoundDesign)),
       (document) => {

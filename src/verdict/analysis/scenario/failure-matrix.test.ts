@@ -3,7 +3,7 @@ import { arbitraryDesign } from '../../../testing/generators/arbitrary-design.ts
 import { withImportedVariants } from '../../../testing/generators/arbitrary-installer.ts';
 import { countCases } from '../../../testing/generators/count-cases.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { evaluateScenario } from '../evaluate.ts';
 import { failureMatrix, type FailureMatrix } from './failure-matrix.ts';
@@ -64,9 +64,9 @@ describe('failureMatrix', () => {
     expect(runMatrix(indexOf(topology())).matrix.rows).toEqual([]);
   });
 
-  it('shows the same states as the simulation', () => {
+  it('shows the same states as the simulation', async () => {
     const reached = countCases();
-    fc.assert(
+    await fc.assert(
       fc.property(withImportedVariants(arbitraryDesign), (document) => {
         const index = indexTopology(document);
         const { rows } = runMatrix(index).matrix;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyCommand } from '../../../../design/commands/apply.ts';
 import type { Command } from '../../../../design/commands/command.ts';
@@ -129,7 +129,7 @@ describe('dragging shapes', () => {
     expect(hintForMove(index, 'host-m1', {})).toMatchObject({ key: 'moveOut', place: 'zone-a' });
   });
 
-  it('gives a valid design for any drop', () => {
+  it('gives a valid design for any drop', async () => {
     const ids = [...layout.shapes.keys()];
     const coordinate = fc.integer({ min: -2000, max: 3000 });
     const accepted = fc.property(fc.constantFrom(...ids), coordinate, coordinate, (id, x, y) => {
@@ -137,7 +137,7 @@ describe('dragging shapes', () => {
       fc.pre(command !== undefined);
       return applyCommand(document, command).ok;
     });
-    expect(fc.check(accepted)).toMatchObject({ failed: false });
+    await expect(fc.assert(accepted)).resolves.toBeUndefined();
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withDeviceCards } from '../../../../design/graph/device-cards.ts';
 import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
@@ -55,8 +55,8 @@ const designs = fc
     return withDeviceCards(indexTopology({ ...design, hosts, etcdClusters, links }));
   });
 
-function forAllLayouts(check: (index: TopologyIndex, layout: Layout) => void): void {
-  fc.assert(
+async function forAllLayouts(check: (index: TopologyIndex, layout: Layout) => void): Promise<void> {
+  await fc.assert(
     fc.property(designs, (index) => check(index, layoutTopology(index))),
     { numRuns: 150 },
   );
@@ -74,15 +74,15 @@ function nameRectsOf({ shapes }: Layout): Rect[] {
   );
 }
 
-it('lets no card cover another card or the name of a location', () => {
-  forAllLayouts((_, layout) => {
+it('lets no card cover another card or the name of a location', async () => {
+  await forAllLayouts((_, layout) => {
     const rects = [...cardsOf(layout).map(({ rect }) => rect), ...nameRectsOf(layout)];
     expect(rects.filter((a) => rects.some((b) => a !== b && rectsOverlap(a, b)))).toEqual([]);
   });
 });
 
-it('has one row for each layer, and a witness in the row of the masters', () => {
-  forAllLayouts((index, layout) => {
+it('has one row for each layer, and a witness in the row of the masters', async () => {
+  await forAllLayouts((index, layout) => {
     const cards = cardsOf(layout).filter(({ kind }) => kind !== 'endpoint');
     const isEtcdOnMasters = index.controlPlanes.every(({ host }) =>
       index.etcdMembers.some((member) => member.host === host),
@@ -103,8 +103,8 @@ it('has one row for each layer, and a witness in the row of the masters', () => 
   });
 });
 
-it('leads no line behind a card or through a name', () => {
-  forAllLayouts((index, layout) => {
+it('leads no line behind a card or through a name', async () => {
+  await forAllLayouts((index, layout) => {
     const { lines, lanes, detours } = drawnLines(index, layout);
     const endAt = (id: string) => {
       const { host = id, first, last } = linkEndOf(index, layout, id);
@@ -128,8 +128,8 @@ it('leads no line behind a card or through a name', () => {
   });
 });
 
-it('draws each link between two cards, and joins all members of etcd', () => {
-  forAllLayouts((index, layout) => {
+it('draws each link between two cards, and joins all members of etcd', async () => {
+  await forAllLayouts((index, layout) => {
     const { lines } = drawnLines(index, layout);
     const drawn = new Set(lines.map(({ element }) => element));
     const hostOf = (id: string): string => index.components.get(id)?.host ?? id;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import { inEnglish, scenarioTexts } from '../../../../testing/verdict/tell-scenario.ts';
@@ -32,10 +32,10 @@ it('moves the VIP of a lost host, and knows no time for the proxy to drop any ho
   );
 });
 
-it('gives the VIP to a master that runs, has no lease for it, and says what the verdict says', () => {
+it('gives the VIP to a master that runs, has no lease for it, and says what the verdict says', async () => {
   const index = indexTopology(k0s().build());
   const parts = [1, 2, 3].flatMap((n) => [`host-m${n}`, `e${n}`, `m${n}:kube-apiserver`]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.subarray(parts, { maxLength: 3 }), (failed) => {
       const [side] = explainScenario(index, { failed }).sides;
       const [judged] = evaluateScenario(index, { failed });
