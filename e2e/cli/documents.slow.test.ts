@@ -4,7 +4,7 @@ import path from 'node:path';
 import { marked } from 'marked';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { findProgram, type ProgramName } from '../../tools/check/tools.mjs';
-import { bundledFontFile } from '../../src/cli/picture/font-widths.ts';
+import { bundledFontFile } from '../../src/cli/picture/bundled-font.ts';
 import { templates } from '../../src/design/model/templates/registry.ts';
 import { commandLine } from './command-line.ts';
 

@@ -1,9 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
-import type mermaid from 'mermaid';
+import type mermaid from 'mermaid-11';
 
 export interface MeasuredDiagram {
   readonly width: number;
@@ -18,7 +17,7 @@ export interface MeasuredDiagram {
 
 /**
  * Returns the script of a version of Mermaid, and downloads it if needed. These versions are no
- * dependencies, because each brings many packages, and version 12 needs a newer Node.
+ * dependencies, because each brings many packages.
  */
 function mermaidScriptOf(version: string): string {
   const cwd = join(import.meta.dirname, '../../node_modules/.cache', `mermaid-${version}`);
@@ -32,18 +31,10 @@ function mermaidScriptOf(version: string): string {
   return join(cwd, script);
 }
 
-/**
- * Makes an empty page a site that runs Mermaid with its default settings.
- * @param version by default, the one that Quorate uses
- */
-export async function becomeMermaidSite(page: Page, version?: string): Promise<void> {
+/** Makes an empty page a site that runs a version of Mermaid with its default settings. */
+export async function becomeMermaidSite(page: Page, version: string): Promise<void> {
   await page.setContent('<main></main>');
-  await page.addScriptTag({
-    path:
-      version === undefined
-        ? fileURLToPath(import.meta.resolve('mermaid/dist/mermaid.min.js'))
-        : mermaidScriptOf(version),
-  });
+  await page.addScriptTag({ path: mermaidScriptOf(version) });
 }
 
 /** Draws a text into the page, and measures the picture. */

@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import * as fc from 'fast-check';
-import mermaid from 'mermaid';
+import mermaid from 'mermaid-11';
 import { expect, it } from 'vitest';
 import { AWKWARD_PIECES, awkwardText } from '../testing/generators/awkward-text.ts';
 import { mermaidDb } from '../testing/imports/mermaid-graph.ts';

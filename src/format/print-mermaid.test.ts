@@ -1,7 +1,6 @@
 // @vitest-environment jsdom
-import mermaid from 'mermaid';
+import mermaid from 'mermaid-11';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { dropNonFlowchartDefaults } from '../import/mermaid/parse/flowchart-settings.ts';
 import {
   mermaidIds,
   printMermaidFlowchart,
@@ -53,7 +52,6 @@ async function parseWithMermaid(text: string): Promise<Parsed> {
 }
 
 beforeAll(() => {
-  dropNonFlowchartDefaults(mermaid.mermaidAPI.defaultConfig);
   mermaid.initialize({ startOnLoad: false, maxTextSize: 1_000_000, maxEdges: 5000 });
 });
 

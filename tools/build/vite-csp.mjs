@@ -40,16 +40,15 @@ const common = [
 ];
 
 /**
- * The designer needs inline styles: Mermaid adds a `<style>` and style attributes to the picture
- * that it measures, and CodeMirror adds its theme. Pictures and downloads are `data:` and `blob:`
- * URLs. DOMPurify, which cleans Mermaid's output, has its own Trusted Types policy.
+ * The designer needs inline styles, because CodeMirror adds its theme as a `<style>`. Pictures and
+ * downloads are `data:` and `blob:` URLs.
  */
 export const designerPolicy = [
   ...common,
   "connect-src 'self' blob:",
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data: blob:",
-  'trusted-types default dompurify',
+  'trusted-types default',
 ].join('; ');
 
 /** For the embedded page, which draws its own picture, and the manual. They need no inline styles. */

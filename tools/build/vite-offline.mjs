@@ -32,11 +32,9 @@ function filesIn(folder) {
  * Writes the service worker into a built folder.
  *
  * @param {string} folder
- * @param {(file: string) => boolean} [onUse] whether a file is cached only after its first use, by
- *   its path in the folder
  * @returns {Promise<string>} version of the build
  */
-export async function writeServiceWorker(folder, onUse = () => false) {
+export async function writeServiceWorker(folder) {
   const code = await classicScript('src/page/platform/offline/service-worker.ts');
   const hashes = filesIn(folder)
     .filter((file) => !LEFT_OUT.test(file))
@@ -44,11 +42,7 @@ export async function writeServiceWorker(folder, onUse = () => false) {
   const version = createHash('sha256')
     .update(JSON.stringify([hashes, code]))
     .digest('hex');
-  const manifest = {
-    version: version.slice(0, 16),
-    files: Object.fromEntries(hashes.filter(([file = '']) => !onUse(file))),
-    onUse: Object.fromEntries(hashes.filter(([file = '']) => onUse(file))),
-  };
+  const manifest = { version: version.slice(0, 16), files: Object.fromEntries(hashes) };
   const list = `const OFFLINE_MANIFEST=${JSON.stringify(manifest)};\n`;
   writeFileSync(path.join(folder, WORKER), list + code);
   return manifest.version;
@@ -57,14 +51,10 @@ export async function writeServiceWorker(folder, onUse = () => false) {
 /**
  * Makes a build work offline.
  *
- * @param {(importer: string, imported: string) => boolean} seldom whether a module is rarely
- *   needed. If only this import leads to it, it is cached on first use. Both are module ids.
  * @returns {import('vite').Plugin}
  */
-export function offlinePlugin(seldom) {
+export function offlinePlugin() {
   let folder = '';
-  /** @type {Set<string>} */
-  let seldomUsed = new Set();
 
   return {
     name: 'offline',
@@ -72,32 +62,11 @@ export function offlinePlugin(seldom) {
     configResolved({ root, build: { outDir } }) {
       folder = path.resolve(root, outDir);
     },
-    generateBundle: {
-      order: 'post',
-      handler(_, bundle) {
-        const chunks = Object.values(bundle).filter((output) => output.type === 'chunk');
-        const byName = new Map(chunks.map((chunk) => [chunk.fileName, chunk]));
-        const used = new Set(
-          chunks.filter(({ isEntry }) => isEntry).map((chunk) => chunk.fileName),
-        );
-        // The loop also visits chunks that are added while it runs.
-        for (const name of used) {
-          const chunk = byName.get(name);
-          if (!chunk) continue;
-          for (const file of chunk.imports) used.add(file);
-          for (const file of chunk.dynamicImports) {
-            const imported = byName.get(file)?.facadeModuleId ?? '';
-            if (!chunk.moduleIds.some((importer) => seldom(importer, imported))) used.add(file);
-          }
-        }
-        seldomUsed = new Set(chunks.map(({ fileName }) => fileName).filter((f) => !used.has(f)));
-      },
-    },
     writeBundle: {
       order: 'post',
       sequential: true,
       async handler() {
-        await writeServiceWorker(folder, (file) => seldomUsed.has(file));
+        await writeServiceWorker(folder);
       },
     },
   };

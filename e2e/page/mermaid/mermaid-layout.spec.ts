@@ -17,63 +17,64 @@ const caption = {
   verdict: 'Fails if zone-a is lost: only 1 of 3 etcd members is left. Survives any one host.',
 };
 
-test('a site draws the views without lines through boxes, in order and readable', async ({
-  page,
-}) => {
-  await becomeMermaidSite(page);
-  for (const [at, design] of (
-    await fc.sample(ordinaryDesign, { seed: 1, numRuns: 16 })
-  ).entries()) {
-    const index = indexTopology(design);
-    const options = {
-      language: 'en',
-      caption,
-      components: false,
-      addresses: at % 3 === 0 ? 'all' : 'api',
-    } as const;
-    for (const { id: view } of views.filter(({ hasContent }) => hasContent(index))) {
-      const { text, shapes } = drawViewWithPanelOptions(index, view, options);
-      const drawn = await measureMermaid(page, text, at % 2 === 0 ? 'default' : 'dark');
-      expect(drawn.crossings, text).toEqual([]);
-      expect(drawn.width, text).toBeLessThanOrEqual(widest);
-      expect(drawn.contrast, text).toBeGreaterThanOrEqual(4.5);
-      if (text.includes(guideIds.path)) {
-        // Each step of the request path is left of the columns, and level with the first host in its colours.
-        const boxes = [
-          ...text.matchAll(/^ +([\w-]+).*:::(balancer|master|stacked|dbclass)$/gm),
-        ].map(([, id, look]) => ({
-          isStep: id!.startsWith(guidePrefix),
-          look,
-          ...drawn.centres[id!]!,
-        }));
-        const steps = boxes.filter(({ isStep }) => isStep);
-        const hosts = boxes.filter(({ isStep }) => !isStep);
-        expect(new Set(steps.map(({ look }) => look)), text).toEqual(
-          new Set(hosts.map(({ look }) => look)),
-        );
-        for (const step of steps) {
-          const row = hosts.filter(({ look }) => look === step.look);
-          expect(step.x, text).toBeLessThan(Math.min(...row.map(({ x }) => x)));
-          expect(Math.abs(step.y - Math.min(...row.map(({ y }) => y))), text).toBeLessThan(5);
-        }
-      }
-      if (view !== 'cluster') continue;
-      const place = ({ failureDomain }: (typeof design.hosts)[number]): number =>
-        design.failureDomains.findIndex(({ id }) => id === failureDomain);
-      const centres = design.hosts
-        .filter(({ id }) => index.controlPlanes.some(({ host }) => host === id))
-        .toSorted((a, b) => place(a) - place(b))
-        .map(({ id }) => [...shapes].find(([, { elements }]) => elements[0] === id)![0])
-        .map((shape) => drawn.centres[shape]!);
-      expect(centres, text).toEqual(centres.toSorted((a, b) => Math.round(a.y - b.y) || a.x - b.x));
-    }
-  }
-});
-
-for (const version of ['9.1.7', '10.9.8', undefined, '12.4.1', '13.0.0']) {
-  test(`Mermaid ${version ?? 'of Quorate'} draws the title on top, and each layer as a row`, async ({
+for (const version of ['11.17.2', '13.0.0'])
+  test(`Mermaid ${version} draws the views without lines through boxes, in order and readable`, async ({
     page,
   }) => {
+    await becomeMermaidSite(page, version);
+    for (const [at, design] of (
+      await fc.sample(ordinaryDesign, { seed: 1, numRuns: 16 })
+    ).entries()) {
+      const index = indexTopology(design);
+      const options = {
+        language: 'en',
+        caption,
+        components: false,
+        addresses: at % 3 === 0 ? 'all' : 'api',
+      } as const;
+      for (const { id: view } of views.filter(({ hasContent }) => hasContent(index))) {
+        const { text, shapes } = drawViewWithPanelOptions(index, view, options);
+        const drawn = await measureMermaid(page, text, at % 2 === 0 ? 'default' : 'dark');
+        expect(drawn.crossings, text).toEqual([]);
+        expect(drawn.width, text).toBeLessThanOrEqual(widest);
+        expect(drawn.contrast, text).toBeGreaterThanOrEqual(4.5);
+        if (text.includes(guideIds.path)) {
+          // Each step of the request path is left of the columns, and level with the first host in its colours.
+          const boxes = [
+            ...text.matchAll(/^ +([\w-]+).*:::(balancer|master|stacked|dbclass)$/gm),
+          ].map(([, id, look]) => ({
+            isStep: id!.startsWith(guidePrefix),
+            look,
+            ...drawn.centres[id!]!,
+          }));
+          const steps = boxes.filter(({ isStep }) => isStep);
+          const hosts = boxes.filter(({ isStep }) => !isStep);
+          expect(new Set(steps.map(({ look }) => look)), text).toEqual(
+            new Set(hosts.map(({ look }) => look)),
+          );
+          for (const step of steps) {
+            const row = hosts.filter(({ look }) => look === step.look);
+            expect(step.x, text).toBeLessThan(Math.min(...row.map(({ x }) => x)));
+            expect(Math.abs(step.y - Math.min(...row.map(({ y }) => y))), text).toBeLessThan(5);
+          }
+        }
+        if (view !== 'cluster') continue;
+        const place = ({ failureDomain }: (typeof design.hosts)[number]): number =>
+          design.failureDomains.findIndex(({ id }) => id === failureDomain);
+        const centres = design.hosts
+          .filter(({ id }) => index.controlPlanes.some(({ host }) => host === id))
+          .toSorted((a, b) => place(a) - place(b))
+          .map(({ id }) => [...shapes].find(([, { elements }]) => elements[0] === id)![0])
+          .map((shape) => drawn.centres[shape]!);
+        expect(centres, text).toEqual(
+          centres.toSorted((a, b) => Math.round(a.y - b.y) || a.x - b.x),
+        );
+      }
+    }
+  });
+
+for (const version of ['9.1.7', '10.9.8', '11.17.2', '12.4.1', '13.0.0']) {
+  test(`Mermaid ${version} draws the title on top, and each layer as a row`, async ({ page }) => {
     await becomeMermaidSite(page, version);
     for (const template of ['bad-two-zones-2-1', 'external-5-5-3-zones', 'lb-on-masters']) {
       const index = indexTopology(templateById(template)!.build());
@@ -101,7 +102,7 @@ for (const version of ['9.1.7', '10.9.8', undefined, '12.4.1', '13.0.0']) {
 }
 
 test('the measure finds a line through a box', async ({ page }) => {
-  await becomeMermaidSite(page);
+  await becomeMermaidSite(page, '11.17.2');
   const text = 'flowchart LR\n a[balancer one] & b[balancer two] ---> c & d & e & f & g';
   expect((await measureMermaid(page, text, 'default')).crossings).not.toEqual([]);
 });

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import type { ImportCandidate } from '../../import/import-candidate.ts';
 import { importMermaidFile } from '../../import/mermaid/mermaid-file.ts';
 import { parseImportCorrections, refuseUnknownShapes } from './import-corrections.ts';
-import { parseFlowchartInNode } from '../input/mermaid-parser.ts';
 
 describe('corrections in options', () => {
   it('are merged into one per shape', () => {
@@ -27,7 +26,7 @@ describe('corrections in options', () => {
   it('must refer to existing shapes', async () => {
     const text = 'flowchart LR\n a[Alpha] --> b[Beta]';
     const corrections = parseImportCorrections({ as: ['a=lb', 'b=master'] });
-    const found = await importMermaidFile(text, 'x.mmd', parseFlowchartInNode, corrections);
+    const found = await importMermaidFile(text, 'x.mmd', corrections);
     const [only] = found as readonly [ImportCandidate];
     expect(
       only.result.ok && only.result.design.topology.components.map(({ kind }) => kind),

@@ -5,7 +5,7 @@ import {
   type FlowchartEdge,
   type FlowchartVertex,
 } from '../flowchart.ts';
-import { plainLabel } from '../mermaid/parse/from-mermaid-db.ts';
+import { plainLabel } from '../mermaid/parse/from-mermaid-model.ts';
 import type { Cell } from './drawio-pages.ts';
 import { roleInStyle } from './own-drawing.ts';
 

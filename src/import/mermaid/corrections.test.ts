@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { parseTopology } from '../../design/model/parsing/parse-topology.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -8,9 +7,10 @@ import type { Flowchart } from '../flowchart.ts';
 import type { ImportedDesign } from '../importer.ts';
 import { parseCorrectedKind, readingNames, type Correction } from './corrections.ts';
 import { readFlowchart } from './read-flowchart.ts';
+import { parseFlowchart } from './parse/flowchart-parser.ts';
 
 async function parseLines(...lines: string[]): Promise<Flowchart> {
-  const parsed = await parseFlowchartInNode(lines.join('\n'));
+  const parsed = await parseFlowchart(lines.join('\n'));
   if (!parsed.ok) throw new Error(renderMessage(parsed.message, 'en'));
   return parsed.flowchart;
 }

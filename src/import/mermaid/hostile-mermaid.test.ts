@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { parseTopology } from '../../design/model/parsing/parse-topology.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { importMermaidFile } from './mermaid-file.ts';
+import { parseFlowchart } from './parse/flowchart-parser.ts';
 
 async function importLines(...lines: string[]): Promise<ImportCandidate> {
-  const [only] = await importMermaidFile(lines.join('\n'), 'hostile.mmd', parseFlowchartInNode);
+  const [only] = await importMermaidFile(lines.join('\n'), 'hostile.mmd');
   if (only === undefined) throw new Error('no candidate');
   return only;
 }
@@ -27,7 +27,7 @@ async function failureOf(...lines: string[]): Promise<string> {
 
 beforeAll(async () => {
   // Loads Mermaid, which takes a while on a busy machine.
-  await parseFlowchartInNode('flowchart LR\n a');
+  await parseFlowchart('flowchart LR\n a');
 });
 
 describe('hostile Mermaid', () => {

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { importMermaidFile } from './mermaid-file.ts';
 
 /** Wraps the lines of `part` in `count` nested subgraphs. */
@@ -29,6 +28,6 @@ it.each([
   ],
 ])('reads the largest allowed drawing that is %s', async (_, lines) => {
   const text = ['flowchart LR', ...lines].join('\n');
-  const [candidate] = await importMermaidFile(text, 'large.mmd', parseFlowchartInNode);
+  const [candidate] = await importMermaidFile(text, 'large.mmd');
   expect(candidate?.result).toMatchObject({ ok: true });
 });

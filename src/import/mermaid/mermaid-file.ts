@@ -1,11 +1,11 @@
 import { unnamedImportName } from '../../design/model/blank-topology.ts';
-import type { FlowchartParser } from '../flowchart.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { mermaidBlocks, type CodeBlock } from '../markdown-blocks.ts';
 import { comparedWithTables } from '../page-tables.ts';
 import { sanitizeMermaidSource } from './parse/mermaid-source.ts';
 import type { Correction } from './corrections.ts';
 import { readFlowchart } from './read-flowchart.ts';
+import { parseFlowchart } from './parse/flowchart-parser.ts';
 
 const diagramWord =
   /^\s*(?:flowchart|graph|sequenceDiagram|classDiagram|stateDiagram|erDiagram|gantt|pie|mindmap|timeline|journey|gitGraph|quadrantChart|requirementDiagram|C4\w+|architecture|block|kanban|sankey|xychart|packet)\b/;
@@ -27,12 +27,11 @@ export function looksLikeMermaid(text: string, name: string): boolean {
 export async function importMermaidFile(
   text: string,
   name: string,
-  parse: FlowchartParser,
   corrections: readonly Correction[] = [],
 ): Promise<readonly ImportCandidate[]> {
   const candidates: ImportCandidate[] = [];
   for (const block of diagramsOf(text, name))
-    candidates.push(await importDiagramBlock(block, name, parse, corrections));
+    candidates.push(await importDiagramBlock(block, name, corrections));
   return candidates;
 }
 
@@ -47,12 +46,11 @@ function diagramsOf(text: string, name: string): readonly CodeBlock[] {
 async function importDiagramBlock(
   block: CodeBlock,
   file: string,
-  parse: FlowchartParser,
   corrections: readonly Correction[],
 ): Promise<ImportCandidate> {
   const { line, heading } = block;
   const title = heading === '' ? file : `${file} · ${heading}`;
-  const parsed = await parse(block.text);
+  const parsed = await parseFlowchart(block.text);
   if (!parsed.ok) {
     const failure = {
       ...(parsed.line === undefined ? {} : { line: line + parsed.line - 1 }),

@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { readSampleDocument } from '../../testing/imports/seed-page.ts';
 import { languages, renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { ImportedDesign } from '../importer.ts';
 import { importMermaidFile } from './mermaid-file.ts';
+import { parseFlowchart } from './parse/flowchart-parser.ts';
 
 async function importPage(page: string): Promise<ImportedDesign[]> {
-  const candidates = await importMermaidFile(page, 'page.md', parseFlowchartInNode);
+  const candidates = await importMermaidFile(page, 'page.md');
   return candidates.map(({ result }) => {
     if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
     return result.design;
@@ -22,7 +22,7 @@ async function importLines(...lines: string[]): Promise<ImportedDesign> {
 
 async function importErrorOf(...lines: string[]): Promise<string> {
   const page = ['```mermaid', ...lines, '```'].join('\n');
-  const [only] = await importMermaidFile(page, 'page.md', parseFlowchartInNode);
+  const [only] = await importMermaidFile(page, 'page.md');
   if (only === undefined || only.result.ok) throw new Error('was read');
   return renderMessage(only.result.failure.message, 'en');
 }
@@ -62,7 +62,7 @@ function notesOf({ notes }: ImportedDesign): string {
 
 beforeAll(async () => {
   // Loads Mermaid, which takes a while on a busy machine.
-  await parseFlowchartInNode('flowchart LR\n a');
+  await parseFlowchart('flowchart LR\n a');
 });
 
 it('names a component after its host if its own box contains only the role', async () => {

@@ -1,5 +1,4 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import {
   loadMermaidFixtures,
   elementCountsText,
@@ -8,9 +7,10 @@ import {
 import { languages, renderMessage } from '../../design/model/message.ts';
 import type { ImportedShape } from '../importer.ts';
 import { readFlowchart, type FlowchartReading } from './read-flowchart.ts';
+import { parseFlowchart } from './parse/flowchart-parser.ts';
 
 async function readFixture(fixture: ReadingFixture): Promise<FlowchartReading> {
-  const parsed = await parseFlowchartInNode(fixture.text);
+  const parsed = await parseFlowchart(fixture.text);
   if (!parsed.ok) throw new Error(renderMessage(parsed.message, 'en'));
   return readFlowchart(parsed.flowchart, fixture.name);
 }
@@ -28,7 +28,7 @@ const reasons: Readonly<Record<string, RegExp>> = {
 
 beforeAll(async () => {
   // Loads Mermaid, which takes a while on a busy machine.
-  await parseFlowchartInNode('flowchart LR\n a');
+  await parseFlowchart('flowchart LR\n a');
 });
 
 // The `held-out` diagrams were written before the reader's word lists, and first tested after those

@@ -1,19 +1,19 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
 import { confirmImport } from '../../verdict/unknown/questions.ts';
 import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { readFlowchart } from './read-flowchart.ts';
+import { parseFlowchart } from './parse/flowchart-parser.ts';
 
 beforeAll(async () => {
   // Loads Mermaid, which takes a while on a busy machine.
-  await parseFlowchartInNode('flowchart LR\n a');
+  await parseFlowchart('flowchart LR\n a');
 });
 
 async function importAndCheck(text: string) {
-  const parsed = await parseFlowchartInNode(text);
+  const parsed = await parseFlowchart(text);
   const reading = parsed.ok && readFlowchart(parsed.flowchart, 'sketch');
   if (!reading || !reading.ok) throw new Error('not read');
   const index = indexTopology(runCommands(reading.design.topology, confirmImport));

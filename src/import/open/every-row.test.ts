@@ -17,9 +17,7 @@ import { candidatesOf, readAnyFile } from './read-any-file.ts';
 
 /** Reads a host list the way `edit --start` does. */
 async function importHostList(text: string) {
-  const read = await readAnyFile(new TextEncoder().encode(text), 'list.txt', () => {
-    throw new Error('no diagram');
-  });
+  const read = await readAnyFile(new TextEncoder().encode(text), 'list.txt');
   if (!read.ok) throw new Error(renderMessage(read.message, 'en'));
   return summarizeImport(hostListAsNewDesign((await candidatesOf(read, 'list.txt'))[0]!));
 }

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { summarizeImport } from '../../testing/imports/imported.ts';
 import { planHostImport } from '../../testing/edits/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
@@ -18,7 +17,7 @@ async function openDesigns(
   text: string,
   name = 'hosts.md',
 ): Promise<ReturnType<typeof summarizeImport>[]> {
-  const reading = await readAnyFile(new TextEncoder().encode(text), name, parseFlowchartInNode);
+  const reading = await readAnyFile(new TextEncoder().encode(text), name);
   if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
   return (await candidatesOf(reading, name)).map(summarizeImport);
 }
@@ -75,11 +74,7 @@ describe('a column of hypervisors', () => {
   const places = async (head: string, ...cells: readonly string[]): Promise<string[]> => {
     const rows = cells.map((cell, at) => `m${at} | ${cell} | master | 10.0.0.${at + 1}`);
     const text = markdownTable(`Name | ${head} | Role | IP`, ...rows);
-    const reading = await readAnyFile(
-      new TextEncoder().encode(text),
-      'hosts.md',
-      parseFlowchartInNode,
-    );
+    const reading = await readAnyFile(new TextEncoder().encode(text), 'hosts.md');
     const [candidate] = reading.ok ? await candidatesOf(reading, 'hosts.md') : [];
     const { after } = planHostImport(blankTopology(), text);
     const [imported, planned] = [candidate?.result.design?.topology, after].map((design) =>
@@ -370,7 +365,7 @@ it.each(['name,ip,role\n', '主机名\tIP\t角色'])(
   'says that the header %j has no rows',
   async (text) => {
     const bytes = new TextEncoder().encode(text);
-    const reading = await readAnyFile(bytes, 'hosts.csv', parseFlowchartInNode);
+    const reading = await readAnyFile(bytes, 'hosts.csv');
     expect(reading.ok || renderMessage(reading.message, 'en')).toContain(
       'found no hosts with roles',
     );

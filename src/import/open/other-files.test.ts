@@ -7,7 +7,7 @@ import { candidatesOf, hasKnownFormat, readAnyFile } from './read-any-file.ts';
 
 /** Opens the bytes under a neutral file name, so that the format is detected from the content. */
 async function openBytes(bytes: Uint8Array) {
-  const reading = await readAnyFile(bytes, 'file', () => Promise.reject(new Error('not Mermaid')));
+  const reading = await readAnyFile(bytes, 'file');
   if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
   return (await candidatesOf(reading, 'file')).map(summarizeImport);
 }

@@ -1,6 +1,5 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { summarizeImport } from '../../testing/imports/imported.ts';
 import { buildWorkbook } from '../../testing/imports/workbook.ts';
 import { readAnyFile, candidatesOf } from './read-any-file.ts';
@@ -13,7 +12,7 @@ const styles =
   '<styleSheet><fonts><font/><font><strike/></font></fonts><cellXfs><xf numFmtId="0" fontId="0"/><xf numFmtId="0" fontId="1"/></cellXfs></styleSheet>';
 
 async function designOf(bytes: Uint8Array) {
-  const read = await readAnyFile(bytes, 'hosts.xlsx', parseFlowchartInNode);
+  const read = await readAnyFile(bytes, 'hosts.xlsx');
   const [candidate] = read.ok ? await candidatesOf(read, 'hosts.xlsx') : [];
   return summarizeImport(candidate!);
 }

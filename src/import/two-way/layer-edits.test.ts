@@ -1,12 +1,12 @@
-// @vitest-environment jsdom
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { drawView } from '../../picture/mermaid/registry.ts';
-import { flowchartOf, readWithMermaid } from '../../testing/imports/flowchart-reader.ts';
+import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { reconcileTextEdits } from './reconcile.ts';
+import { parseFlowchart } from '../mermaid/parse/flowchart-parser.ts';
 
 const design = topology()
   .zones(3)
@@ -184,7 +184,7 @@ it('names a host on an arrow that the text does not have', async () => {
 
 it('names the line that lacks a quote', async () => {
   const text = 'flowchart TD\na("one)\nb\nc("two")';
-  expect(await readWithMermaid(text)).toMatchObject({ ok: false, line: 2 });
+  expect(await parseFlowchart(text)).toMatchObject({ ok: false, line: 2 });
 });
 
 it('changes nothing when the comments are deleted', async () => {

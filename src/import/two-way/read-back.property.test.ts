@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -11,7 +10,6 @@ import {
   arbitraryDesign,
   arbitrarySoundDesign,
 } from '../../testing/generators/arbitrary-design.ts';
-import { readWithMermaid } from '../../testing/imports/flowchart-reader.ts';
 import { quickPainter } from '../../testing/outputs/doc-job.ts';
 import { importMermaidFile } from '../mermaid/mermaid-file.ts';
 import { restoreEmbeddedDesigns } from './read-back.ts';
@@ -39,8 +37,8 @@ const exportedText = fc
   });
 
 async function openText(text: string) {
-  const read = await importMermaidFile(text, 'a.md', readWithMermaid);
-  return (await restoreEmbeddedDesigns(text, read, readWithMermaid))[0]!;
+  const read = await importMermaidFile(text, 'a.md');
+  return (await restoreEmbeddedDesigns(text, read))[0]!;
 }
 
 const runs = { numRuns: 40, endOnFailure: true };

@@ -4,6 +4,7 @@ import { pictureFileKind, readPictureFile } from '../../import/open/picture-file
 import { renderMessage } from '../../design/model/message.ts';
 import type { DocJob, FormatId } from './doc-format.ts';
 import { docFormats, exportMermaidAs } from './registry.ts';
+import { svgSize } from './picture-size.ts';
 
 async function writeAsText(format: FormatId, from: DocJob): Promise<string> {
   const { content } = await docFormats[format].write(from);
@@ -57,6 +58,7 @@ it('pdf is one page with the design as an attachment', async () => {
   const pdf = await writeAsText('pdf', stubRenderJob(hostileDesign));
   expect(pdf).toMatch(/^%PDF-1\.\d/);
   expect(pdf).toContain('/EmbeddedFiles');
-  expect(pdf).toMatch(/\/MediaBox \[ 0 0 75 37\.5 \]/);
+  const { width, height } = svgSize(await writeAsText('svg', stubRenderJob(hostileDesign)))!;
+  expect(pdf).toContain(`/MediaBox [ 0 0 ${0.75 * width} ${0.75 * height} ]`);
   expect(pdf).not.toMatch(/CreationDate|ModDate/);
 });

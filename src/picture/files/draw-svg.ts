@@ -1,15 +1,16 @@
 import type { DocJob, PictureTheme } from './doc-format.ts';
+import { drawMermaid } from './draw-mermaid.ts';
 import { finishSvg } from './finish-svg.ts';
-import type { PaintTheme } from './mermaid-look.ts';
+import type { PaintTheme } from './grounds.ts';
 
 /** Draws the complete SVG of a job in `theme`, which overrides `job.theme`. */
 export async function drawSvg(
-  { diagram, title, summary, carried, painter }: DocJob,
+  { diagram, title, summary, carried }: DocJob,
   theme: PictureTheme,
 ): Promise<string> {
   const themes: readonly PaintTheme[] = theme === 'both' ? ['light', 'dark'] : [theme];
   const drawn: Partial<Record<PaintTheme, string>> = {};
-  for (const each of themes) drawn[each] = await painter.svg(diagram.text, each);
+  for (const each of themes) drawn[each] = await drawMermaid(diagram.text, each);
   return finishSvg({ drawn, title, description: summary.text, carried: carried?.word });
 }
 

@@ -1,5 +1,5 @@
 import { singleLineSvgTag } from '../../format/svg-element.ts';
-import { grounds, type PaintTheme } from './mermaid-look.ts';
+import { grounds, type PaintTheme } from './grounds.ts';
 
 export interface SvgParts {
   /** The picture as drawn, in one theme or in both. Each element has its own line. */

@@ -68,9 +68,9 @@ describe('svg', () => {
   it("follows the reader's theme if it contains both", async () => {
     const both = await writeAsText('svg', stubRenderJob(hostileDesign, { theme: 'both' }));
     expect(both).toMatch(
-      /<style>@media \(prefers-color-scheme: dark\)\{\s*\.dark-fill-eeeeee\{fill:#eeeeee\}\s*\.dark-fill-14171f\{fill:#14171f\}/,
+      /<style>@media \(prefers-color-scheme: dark\)\{\s*\.dark-fill-e4e8ee\{fill:#e4e8ee\}\s*\.dark-fill-14171f\{fill:#14171f\}/,
     );
-    expect(both).toMatch(/^<svg [^>]*class="dark-fill-eeeeee"[^>]* fill="#111111"/);
+    expect(both).toMatch(/^<svg [^>]*class="dark-fill-e4e8ee"[^>]* fill="#1a1f27"/);
     expect(both).toMatch(/<rect class="dark-fill-14171f"[^>]* fill="#ffffff"/);
     const dark = await writeAsText('svg', stubRenderJob(hostileDesign, { theme: 'dark' }));
     expect(dark).not.toContain('@media');
@@ -83,7 +83,9 @@ describe('svg', () => {
     expect(parsed.querySelector('parsererror')).toBeNull();
     expect(parsed.querySelector('title')?.textContent).toContain('<script>alert(1)</script>');
     expect(parsed.querySelectorAll('script')).toHaveLength(0);
-    expect(parsed.querySelector('rect')?.getAttribute('width')).toBe('100');
+    expect(parsed.querySelector('rect')?.getAttribute('width')).toBe(
+      parsed.documentElement.getAttribute('width'),
+    );
   });
 });
 

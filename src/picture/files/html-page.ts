@@ -6,7 +6,7 @@ import {
   type Message,
 } from '../../design/model/message.ts';
 import type { PictureTheme } from './doc-format.ts';
-import type { PaintTheme } from './mermaid-look.ts';
+import type { PaintTheme } from './grounds.ts';
 
 /** A content security policy that allows only inline styles. */
 const policy = "default-src 'none'; style-src 'unsafe-inline'";

@@ -1,5 +1,4 @@
 import { renderMessage, type Message } from '../../design/model/message.ts';
-import type { PaintTheme } from './mermaid-look.ts';
 
 /** Thrown if a picture cannot be created. `reason` explains it to the user. */
 export class PictureError extends Error {
@@ -23,12 +22,6 @@ export type PictureFonts = Readonly<Record<'regular' | 'bold', Uint8Array>>;
 
 /** Renders pictures: with the browser in the page, without one on the command line. */
 export interface Painter {
-  /**
-   * Renders Mermaid text as an SVG with real text and a `viewBox`, without a background (see
-   * `flattenMermaidSvg`).
-   * @throws PictureError
-   */
-  readonly svg: (text: string, theme: PaintTheme) => Promise<string>;
   /**
    * Renders an SVG as a PNG.
    * @param ground CSS colour of the background

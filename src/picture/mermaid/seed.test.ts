@@ -1,10 +1,9 @@
 // @vitest-environment jsdom
-import mermaid from 'mermaid';
 import { describe, expect, it } from 'vitest';
 import { mermaidGraph } from '../../testing/imports/mermaid-graph.ts';
 import { sampleDocumentDiagrams, readSampleDocument } from '../../testing/imports/seed-page.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { createFlowchartParser } from '../../import/mermaid/parse/flowchart-parser.ts';
+
 import { importMermaidFile } from '../../import/mermaid/mermaid-file.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
 import { drawView } from './registry.ts';
@@ -65,11 +64,7 @@ describe('reference diagrams', () => {
   );
 
   it('draws the same diagrams again after opening them', async () => {
-    mermaid.initialize({ startOnLoad: false });
-    const parse = createFlowchartParser(() =>
-      Promise.resolve((text) => mermaid.mermaidAPI.getDiagramFromText(text)),
-    );
-    const candidates = await importMermaidFile(readSampleDocument(), 'ha-design.zh.md', parse);
+    const candidates = await importMermaidFile(readSampleDocument(), 'ha-design.zh.md');
     expect(candidates).toHaveLength(drawings.length);
     for (const [at, { result }] of candidates.entries()) {
       if (!result.ok) throw new Error('was not read');

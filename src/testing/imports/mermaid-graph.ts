@@ -1,7 +1,4 @@
-import mermaid from 'mermaid';
-import { dropNonFlowchartDefaults } from '../../import/mermaid/parse/flowchart-settings.ts';
-
-dropNonFlowchartDefaults(mermaid.mermaidAPI.defaultConfig);
+import mermaid from 'mermaid-11';
 
 interface FlowDb {
   getVertices(): Map<
@@ -20,7 +17,7 @@ interface FlowDb {
   getClasses(): Map<string, { styles: string[] }>;
 }
 
-/** Returns Mermaid's own data for a flowchart. Tests that use it need a DOM. */
+/** Returns the data that Mermaid 11, which many sites run, has for a flowchart. Tests that use it need a DOM. */
 export async function mermaidDb(text: string): Promise<FlowDb> {
   mermaid.initialize({ startOnLoad: false, maxTextSize: 50_000, maxEdges: 500 });
   const diagram = await mermaid.mermaidAPI.getDiagramFromText(text);

@@ -1,4 +1,3 @@
-import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -14,7 +13,7 @@ export async function openText(
   options?: ReadingOptions,
 ): Promise<ImportCandidate> {
   const bytes = new TextEncoder().encode(text);
-  const reading = await readAnyFile(bytes, name, parseFlowchartInNode, options);
+  const reading = await readAnyFile(bytes, name, options);
   if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
   return (await candidatesOf(reading, name))[0]!;
 }

@@ -15,15 +15,8 @@ export const pixel = Uint8Array.from(
   ),
 );
 
-/** A fast fake painter, which returns a minimal SVG and a one-pixel PNG. */
+/** A fast fake painter, which returns a one-pixel PNG. */
 export const quickPainter: Painter = {
-  svg: async (text, theme) =>
-    [
-      `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-8 -8 100 50" fill="${theme === 'light' ? '#111111' : '#eeeeee'}">`,
-      `<text y="8">${text.length}</text>`,
-      '</svg>',
-      '',
-    ].join('\n'),
   png: async () => ({ bytes: pixel, notes: [] }),
   fonts: readPictureFonts,
 };

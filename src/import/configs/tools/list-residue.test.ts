@@ -206,9 +206,7 @@ it('names the limit of characters', () => {
 it.each([[[0x50, 0x4b, 3, 4, 0, 0]], [[0, 1, 2, 3, 0xff]]])(
   'calls the .xlsx file %j a damaged workbook',
   async (bytes) => {
-    const reading = await readAnyFile(Uint8Array.from(bytes), 'hosts.xlsx', () =>
-      Promise.reject(new Error('no diagram')),
-    );
+    const reading = await readAnyFile(Uint8Array.from(bytes), 'hosts.xlsx');
     expect(!reading.ok && renderMessage(reading.message, 'en')).toContain('damaged workbook');
   },
 );

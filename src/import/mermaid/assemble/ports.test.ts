@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../../cli/input/mermaid-parser.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { buildSite } from '../../../design/site/site.ts';
 import { readFlowchart } from '../read-flowchart.ts';
+import { parseFlowchart } from '../parse/flowchart-parser.ts';
 
 const masters = 'a[Master 1] & b[Master 2] & c[Master 3]';
 const pair = `p[HAProxy 1] & q[HAProxy 2] --> ${masters}`;
@@ -16,7 +16,7 @@ it.each([
   ['VIP fd00:1:443::9', pair, 6443],
   ['VIP 10.3.0.9:80, 10.3.0.9:443', pair, 6443],
 ])('clients reach “%s” at its port', async (label, behind, port) => {
-  const parsed = await parseFlowchartInNode(`flowchart TB\nv["${label}"] --> ${behind}`);
+  const parsed = await parseFlowchart(`flowchart TB\nv["${label}"] --> ${behind}`);
   if (!parsed.ok) throw new Error('not read');
   const { topology } = readFlowchart(parsed.flowchart, 'test', []).design;
   expect(buildSite(indexTopology(topology)).endpoint.port).toBe(port);

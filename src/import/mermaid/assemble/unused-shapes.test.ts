@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { withDrawingConfirmed } from '../../../testing/imports/opened-text.ts';
-import { parseFlowchartInNode } from '../../../cli/input/mermaid-parser.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { drawView, views } from '../../../picture/mermaid/registry.ts';
@@ -12,12 +11,13 @@ import { placementUnknowns } from '../../../verdict/statement/place-facts.ts';
 import { questionOf } from '../../../verdict/unknown/questions.ts';
 import { withExtrasInDescription } from '../../kept-notes.ts';
 import { readFlowchart } from '../read-flowchart.ts';
+import { parseFlowchart } from '../parse/flowchart-parser.ts';
 
 const cluster = `flowchart TD
   v[kube-vip 10.0.0.9] --> a[cp-1<br>master + etcd] & b[cp-2<br>master + etcd] & c[cp-3<br>master + etcd]`;
 
 async function flowchartOf(text: string) {
-  const parsed = await parseFlowchartInNode(text);
+  const parsed = await parseFlowchart(text);
   if (!parsed.ok) throw new Error('not read');
   return parsed.flowchart;
 }

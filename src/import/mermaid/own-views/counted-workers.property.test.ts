@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../../cli/input/mermaid-parser.ts';
 import { domainChain, hostOf, indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { drawViewWithPanelOptions } from '../../../picture/mermaid/short-view.ts';
 import { designFromPastedHosts } from '../../../testing/edits/pasted-rows.ts';
 import { readFlowchart } from '../read-flowchart.ts';
+import { parseFlowchart } from '../parse/flowchart-parser.ts';
 
 const lists = fc
   .record({
@@ -55,7 +55,7 @@ it('imports counted workers from the copied text with their names and locations'
           components: false,
         });
         fc.pre(text.includes('workers('));
-        const parsed = await parseFlowchartInNode(text);
+        const parsed = await parseFlowchart(text);
         if (!parsed.ok) throw new Error(text);
         const { topology } = readFlowchart(parsed.flowchart, 'copy').design;
         expect(workersOf(topology, options.addresses === 'all')).toEqual(

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../../cli/input/mermaid-parser.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { templates } from '../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../design/model/topology.ts';
@@ -7,9 +6,10 @@ import { isUnknown } from '../../../design/model/provenance/unknown-facts.ts';
 import { drawView } from '../../../picture/mermaid/registry.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { readFlowchart } from '../read-flowchart.ts';
+import { parseFlowchart } from '../parse/flowchart-parser.ts';
 
 async function importText(text: string): Promise<Topology> {
-  const parsed = await parseFlowchartInNode(text);
+  const parsed = await parseFlowchart(text);
   const reading = parsed.ok && readFlowchart(parsed.flowchart, 'sketch');
   if (!reading || !reading.ok) throw new Error('not read');
   return reading.design.topology;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../../cli/input/mermaid-parser.ts';
 import { hostsAsLines } from '../../../testing/edits/pasted-rows.ts';
 import type { Correction } from '../corrections.ts';
 import { readFlowchart } from '../read-flowchart.ts';
 import { shapeNameFromLabel } from './roles.ts';
+import { parseFlowchart } from '../parse/flowchart-parser.ts';
 
 async function importDiagram(lines: string, corrections: Correction[] = []) {
-  const parsed = await parseFlowchartInNode(`flowchart TB\n${lines}`);
+  const parsed = await parseFlowchart(`flowchart TB\n${lines}`);
   if (!parsed.ok) throw new Error('not read');
   const { topology } = readFlowchart(parsed.flowchart, 'test', corrections).design;
   return {

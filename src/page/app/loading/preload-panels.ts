@@ -21,10 +21,9 @@ export function preloadPanels({ document, session }: Workspace): Promise<void> {
       lazyPanels.mermaid.preload,
       () => import('../../ui/code-view/highlight.ts'),
       async () => (await import('../../ui/code-view/code-view.tsx')).preloadCodeEditor(),
-      () => import('mermaid'),
-      // Draw a tiny flowchart, because only then does Mermaid load its flowchart and layout code.
+      // Draw a tiny flowchart, because only then does Mermaid load all the code that it needs.
       async () =>
-        (await import('../../platform/drawing/mermaid-renderer.ts')).renderDiagram(
+        (await import('../../../picture/files/draw-mermaid.ts')).drawMermaid(
           'flowchart TD\na --> b',
           'light',
         ),

@@ -2,7 +2,6 @@ import { useState, type ReactNode } from 'react';
 import { mayListHosts, whyNoHostList } from '../../../design/commands/table/read-table.ts';
 import type { ImportFailure } from '../../../import/importer.ts';
 import { candidatesOf, hasKnownFormat, readAnyFile } from '../../../import/open/read-any-file.ts';
-import { parseFlowchart } from '../../platform/drawing/mermaid-parser.ts';
 import { useSession, useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
@@ -80,7 +79,7 @@ async function importErrorOf(given: string, name: string): Promise<ImportFailure
     const message = whyNoHostList(text);
     return message ? { message } : mayListHosts(text) ? null : 'none';
   }
-  const reading = await readAnyFile(new TextEncoder().encode(text), name, parseFlowchart);
+  const reading = await readAnyFile(new TextEncoder().encode(text), name);
   if (!reading.ok) return { message: reading.message };
   const candidates = await candidatesOf(reading, name);
   if (candidates.some(({ result, needsChoice }) => result.design ?? needsChoice)) return null;

@@ -9,7 +9,6 @@ import type { ParsedFlowchart } from '../../../import/flowchart.ts';
 import { message, type Localized, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { directionOf, reconcileTextEdits } from '../../../import/two-way/reconcile.ts';
-import { parseFlowchart } from '../../platform/drawing/mermaid-parser.ts';
 import {
   mermaidWork,
   trimmedDiagramText,
@@ -18,6 +17,7 @@ import {
 import { useEdit } from '../../platform/react/edit.ts';
 import { useDocument, useWorkspace } from '../../platform/react/workspace.tsx';
 import { flowchartDirectionOf } from './diagram-text.ts';
+import { parseFlowchart } from '../../../import/mermaid/parse/flowchart-parser.ts';
 
 /** Milliseconds without a key press until the text is read. */
 const pause = 300;

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { Size } from '../../../design/layout/rect.ts';
 import { message, type Message } from '../../../design/model/message.ts';
 import { drawDiagramImage, undrawable } from '../../platform/drawing/diagram-image.ts';
-import type { DiagramTheme } from '../../platform/drawing/mermaid-renderer.ts';
+import type { PaintTheme } from '../../../picture/files/grounds.ts';
 import { createLatestOnlyRunner, type NewestOnly } from './newest-only.ts';
 
 /** Everything that determines a picture. */
@@ -10,7 +10,7 @@ export interface PictureSource {
   /** The view's title. */
   readonly title: string;
   readonly text: string;
-  readonly theme: DiagramTheme;
+  readonly theme: PaintTheme;
 }
 
 /** A picture that the browser has decoded and can show at once. */

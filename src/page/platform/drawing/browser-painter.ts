@@ -2,19 +2,10 @@ import boldFont from '@expo-google-fonts/arimo/700Bold/Arimo_700Bold.ttf?url';
 import regularFont from '@expo-google-fonts/arimo/400Regular/Arimo_400Regular.ttf?url';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { PictureError, type Painter } from '../../../picture/files/painter.ts';
-import { renderDiagram } from './mermaid-renderer.ts';
 import { svgToPng } from './svg-to-png.ts';
 
-/**
- * Draws diagrams in the page: Mermaid measures text with the installed fonts, and a canvas produces
- * the PNG.
- */
+/** Draws in the page, where a canvas produces the PNG. */
 export const browserPainter: Painter = {
-  async svg(text, theme) {
-    const drawn = await renderDiagram(text, theme);
-    if (!drawn.ok) throw new PictureError(drawn.message);
-    return drawn.svg;
-  },
   async png(svg, ground, scale) {
     const made = await svgToPng(svg, ground, scale);
     if (!made.ok) throw new PictureError(made.message);

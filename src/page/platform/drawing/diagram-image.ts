@@ -1,6 +1,9 @@
 import { message, type Localized, type Message } from '../../../design/model/message.ts';
 import { svgSize } from '../../../picture/files/picture-size.ts';
-import { renderDiagram, type DiagramTheme } from './mermaid-renderer.ts';
+import { drawMermaid } from '../../../picture/files/draw-mermaid.ts';
+import type { PaintTheme } from '../../../picture/files/grounds.ts';
+import { PictureError } from '../../../picture/files/painter.ts';
+import { diagramLimits } from '../../../picture/mermaid/drawing.ts';
 
 /** A picture that the browser has decoded and can show at once. */
 export interface DiagramImage {
@@ -16,13 +19,25 @@ export type DrawnDiagram =
 /** Message for a picture that the browser fails to draw. */
 export const undrawable: Localized = { en: 'The browser could not show the picture: {detail}' };
 
+const tooLarge: Localized = {
+  en: 'The diagram is too large to draw here ({count} characters, limit {limit}). You can still copy its text.',
+};
+
 /**
  * Draws Mermaid text as an image, because an SVG image can neither run scripts nor style the page.
  */
-export async function drawDiagramImage(text: string, theme: DiagramTheme): Promise<DrawnDiagram> {
-  const rendered = await renderDiagram(text, theme);
-  if (!rendered.ok) return { ok: false, error: rendered.message };
-  const { svg } = rendered;
+export async function drawDiagramImage(text: string, theme: PaintTheme): Promise<DrawnDiagram> {
+  if (text.length > diagramLimits.characters) {
+    const data = { count: text.length, limit: diagramLimits.characters };
+    return { ok: false, error: message(tooLarge, data) };
+  }
+  let svg: string;
+  try {
+    svg = await drawMermaid(text, theme);
+  } catch (error) {
+    if (error instanceof PictureError) return { ok: false, error: error.reason };
+    throw error;
+  }
   const size = svgSize(svg) ?? { width: 600, height: 400 };
   const url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
   try {

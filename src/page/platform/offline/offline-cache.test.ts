@@ -73,12 +73,11 @@ const fetchFromServer: typeof fetch = async (input, init) => {
 const hashesByPath = (files: Files): Record<string, string> =>
   Object.fromEntries(Object.entries(files).map(([path, text]) => [path, sha256(text)]));
 
-function deployBuild(version: string, files: Files, onUse: Files = {}): OfflineCache {
-  Object.assign(served, files, onUse);
+function deployBuild(version: string, files: Files): OfflineCache {
+  Object.assign(served, files);
   const manifest: OfflineManifest = {
     version,
     files: hashesByPath(files),
-    onUse: hashesByPath(onUse),
   };
   return createOfflineCache(manifest, {
     scope: SCOPE,
@@ -133,7 +132,7 @@ describe('a cached build', () => {
 
   it('redirects unknown URLs to the page if the server is unreachable', async () => {
     const down = createOfflineCache(
-      { version: '1', files: hashesByPath(first), onUse: {} },
+      { version: '1', files: hashesByPath(first) },
       {
         scope: SCOPE,
         caches: caches as unknown as CacheStorage,
@@ -164,20 +163,17 @@ describe('a cached build', () => {
     expect(asked).toEqual([]);
   });
 
-  it('caches rarely needed files after their first use', async () => {
-    const cache = deployBuild('1', first, { 'assets/gantt-1.js': 'gantt' });
-    await cache.install();
-    expect(asked).not.toContain('assets/gantt-1.js');
-    expect(await requestThroughCache(cache, 'assets/gantt-1.js')).toBe('gantt');
+  it('caches a missing file after its next use', async () => {
+    const cache = deployBuild('1', { 'assets/panel-1.js': 'panel' });
+    expect(await requestThroughCache(cache, 'assets/panel-1.js')).toBe('panel');
     served = {};
-    expect(await requestThroughCache(cache, 'assets/gantt-1.js')).toBe('gantt');
+    expect(await requestThroughCache(cache, 'assets/panel-1.js')).toBe('panel');
   });
 
   it('returns the response even if the disk is full', async () => {
-    const cache = deployBuild('1', first, { 'assets/gantt-1.js': 'gantt' });
-    await cache.install();
+    const cache = deployBuild('1', { 'assets/panel-1.js': 'panel' });
     caches.full = true;
-    expect(await requestThroughCache(cache, 'assets/gantt-1.js')).toBe('gantt');
+    expect(await requestThroughCache(cache, 'assets/panel-1.js')).toBe('panel');
   });
 
   it('asks the server if the browser has deleted the files', async () => {

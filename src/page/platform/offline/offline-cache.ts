@@ -4,8 +4,6 @@ export interface OfflineManifest {
   readonly version: string;
   /** Files cached when the service worker is installed. */
   readonly files: Readonly<Record<string, string>>;
-  /** Files cached on first use. */
-  readonly onUse: Readonly<Record<string, string>>;
 }
 
 /** Functions of the service worker that the cache needs. */
@@ -49,14 +47,14 @@ function manualIsOffline(): Response {
 
 /** Caches one build. Each build has its own cache, and each file is stored under its hash. */
 export function createOfflineCache(
-  { version, files, onUse }: OfflineManifest,
+  { version, files }: OfflineManifest,
   { scope, caches, fetch, running, updating }: ServiceWorkerContext,
 ): OfflineCache {
   // Cache names include `scope`, because several Quorate installations can share an origin and its
   // caches.
   const prefix = `quorate ${scope} `;
   const name = prefix + version;
-  const hashes = new Map([...Object.entries(files), ...Object.entries(onUse)]);
+  const hashes = new Map(Object.entries(files));
 
   const keyOf = (path: string): string =>
     `${scope}${path}?sha256=${encodeURIComponent(hashes.get(path) ?? '')}`;
@@ -138,9 +136,7 @@ export function createOfflineCache(
         return undefined;
       };
       const cacheFile = async (path: string): Promise<void> => {
-        const response =
-          (await findInOldCaches(path)) ?? (path in files ? await download(path) : undefined);
-        if (response) await cache.put(keyOf(path), response);
+        await cache.put(keyOf(path), (await findInOldCaches(path)) ?? (await download(path)));
       };
       const queue = [...hashes.keys()];
       const drainQueue = async (): Promise<void> => {

@@ -36,7 +36,7 @@ export interface DrawnJob extends Pick<Caption, 'title' | 'heading' | 'verdict'>
   readonly draw: (theme: PictureTheme) => SvgElement;
   readonly carried?: Pick<CarriedDesign, 'word' | 'document'> | undefined;
   readonly notes: readonly Message[];
-  readonly painter: Pick<Painter, 'png' | 'fonts'>;
+  readonly painter: Painter;
 }
 
 /**

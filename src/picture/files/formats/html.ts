@@ -1,7 +1,7 @@
 import type { DocFormat } from '../doc-format.ts';
 import { drawSvg } from '../draw-svg.ts';
 import { htmlPage } from '../html-page.ts';
-import { grounds } from '../mermaid-look.ts';
+import { grounds } from '../grounds.ts';
 
 export const htmlFormat: DocFormat = {
   id: 'html',

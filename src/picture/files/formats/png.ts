@@ -1,7 +1,7 @@
 import { withPngDensity, withPngText } from '../../../format/png-text.ts';
 import type { DocFormat } from '../doc-format.ts';
 import { drawSvg, lightOrDark } from '../draw-svg.ts';
-import { grounds } from '../mermaid-look.ts';
+import { grounds } from '../grounds.ts';
 import { pixelScale } from '../pixel-scale.ts';
 
 /** The keyword of the PNG text chunk that holds the design. */

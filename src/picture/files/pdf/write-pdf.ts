@@ -21,7 +21,7 @@ export interface PdfJob extends PdfFacts {
   readonly description: string;
   /** Pixels for each unit of the picture, for names that the fonts of the PDF lack. */
   readonly scale?: number | undefined;
-  readonly painter: Pick<Painter, 'png' | 'fonts'>;
+  readonly painter: Painter;
 }
 
 /**

@@ -1,43 +1,33 @@
+import type { flowchart } from '@mermaid-js/diagram-flowchart';
+import { decodeHTMLStrict } from 'entities/decode';
 import type { Flowchart, FlowchartEdge, FlowchartVertex } from '../../flowchart.ts';
 
-/** The part of Mermaid's flowchart database that we read. */
-export interface MermaidFlowDb {
-  getDirection(): string | undefined;
-  getVertices(): ReadonlyMap<
-    string,
-    { id: string; text?: string; type?: string; classes?: readonly string[] }
-  >;
-  getEdges(): readonly {
-    start: string;
-    end: string;
-    type?: string;
-    stroke?: string;
-    text?: string;
-    style?: readonly string[];
-  }[];
-  getSubGraphs(): readonly { id: string; title: string; nodes: readonly string[] }[];
-}
+export type MermaidModel = ReturnType<typeof flowchart.parse>['model'];
 
 /** Converts Mermaid's result for a flowchart to our own types. */
-export function flowchartFromMermaid(db: MermaidFlowDb): Flowchart {
-  const subgraphs = db.getSubGraphs();
+export function flowchartFromMermaid({
+  direction,
+  vertices,
+  edges,
+  subgraphs,
+}: MermaidModel): Flowchart {
   const boxes = new Set(subgraphs.map(({ id }) => id));
   const parents = new Map<string, string>();
   for (const { id, nodes } of subgraphs) {
     for (const node of nodes) if (node !== id && !parents.has(node)) parents.set(node, id);
   }
   return {
-    direction: db.getDirection() ?? 'TB',
+    direction,
     // Skips subgraph IDs, which Mermaid also lists as vertices if an edge ends there.
-    vertices: [...db.getVertices().values()]
+    vertices: vertices
       .filter(({ id }) => !boxes.has(id))
       .map(({ id, text, type, classes }) => ({
         id,
-        label: plainLabel(text ?? id),
+        label: plainLabel(text),
         shape: shapeOf(type),
-        classes: [...(classes ?? [])],
+        classes: classes,
       })),
-    edges: db.getEdges().flatMap((edge) => edgeOf(edge)),
+    edges: edges.flatMap((edge) => edgeOf(edge)),
     subgraphs: subgraphs.map(({ id, title, nodes }) => {
       const parent = parents.get(id);
       return {
@@ -50,11 +40,11 @@ export function flowchartFromMermaid(db: MermaidFlowDb): Flowchart {
   };
 }
 
-function edgeOf(edge: ReturnType<MermaidFlowDb['getEdges']>[number]): FlowchartEdge[] {
+function edgeOf(edge: MermaidModel['edges'][number]): FlowchartEdge[] {
   // Invisible lines only affect the layout.
   if (edge.stroke === 'invisible' || edge.style?.includes('stroke:none') === true) return [];
-  const label = plainLabel(edge.text ?? '');
-  const type = edge.type ?? '';
+  const label = plainLabel(edge.text);
+  const { type } = edge;
   return [
     {
       from: edge.start,
@@ -98,30 +88,16 @@ function shapeOf(type: string | undefined): FlowchartVertex['shape'] {
   }
 }
 
-const namedEntities = new Map([
-  ['quot', '"'],
-  ['lt', '<'],
-  ['gt', '>'],
-  ['amp', '&'],
-  ['apos', "'"],
-  ['nbsp', ' '],
-]);
-
 /**
- * Returns the visible text of a label. Mermaid stores labels as sanitised HTML, in which its own
- * entities (`#quot;`, `#35;`) appear as `ﬂ°quot¶ß` and `ﬂ°°35¶ß`. Markdown marks and icon names are
- * removed.
+ * Returns the visible text of a label. Mermaid stores labels as HTML, in which its own entities
+ * (`#quot;`, `#35;`) appear as `&quot;` and `&#35;`. Markdown marks and icon names are removed.
  */
 export function plainLabel(html: string): string {
-  return withoutMarkdown(html)
+  const text = withoutMarkdown(html)
     .replace(/<br\s*\/?>|\\n/gi, '\n')
     .replace(/(^|\s)(?:fa[bklrs]?|mdi|logos):[\w-]+/g, '$1')
-    .replace(/<\/?[A-Za-z][^<>]*>/g, '')
-    .replace(/ﬂ°(°?)(\w+)¶ß|&(#?)(\w+);/g, (all, digits, mermaid, hash, named) => {
-      const numeric = digits === '°' || hash === '#';
-      const name = String(mermaid ?? named);
-      return (numeric ? characterOf(name) : namedEntities.get(name)) ?? all;
-    })
+    .replace(/<(script|style)\b[^<>]*>[^<]*<\/\1>|<\/?[a-z][^<>]*>/gi, '');
+  return decodeHTMLStrict(text)
     // Removes zero-width spaces, which the export inserts so that Mermaid does not read a name as
     // an icon or a formula.
     .replaceAll('\u200b', '')
@@ -135,9 +111,4 @@ export function plainLabel(html: string): string {
 function withoutMarkdown(text: string): string {
   const inner = /^\s*`([\s\S]*)`\s*$/.exec(text)?.[1] ?? text;
   return inner.replace(/\*\*([^*]+)\*\*/g, '$1').replace(/__([^_]+)__/g, '$1');
-}
-
-function characterOf(code: string): string | undefined {
-  const value = /^\d{1,7}$/.test(code) ? Number(code) : Number.NaN;
-  return value <= 0x10_ff_ff ? String.fromCodePoint(value) : undefined;
 }

@@ -1,10 +1,10 @@
-import { beforeAll, describe, expect, it } from 'vitest';
-import { renderMessage } from '../../design/model/message.ts';
-import { flowchartLimits, type Flowchart } from '../../import/flowchart.ts';
-import { parseFlowchartInNode } from './mermaid-parser.ts';
+import { describe, expect, it } from 'vitest';
+import { renderMessage } from '../../../design/model/message.ts';
+import { flowchartLimits, type Flowchart } from '../../flowchart.ts';
+import { parseFlowchart } from './flowchart-parser.ts';
 
 async function parseOrThrow(text: string): Promise<Flowchart> {
-  const parsed = await parseFlowchartInNode(text);
+  const parsed = await parseFlowchart(text);
   if (!parsed.ok) throw new Error(renderMessage(parsed.message, 'en'));
   return parsed.flowchart;
 }
@@ -12,15 +12,10 @@ async function parseOrThrow(text: string): Promise<Flowchart> {
 async function parseErrorOf(
   text: string,
 ): Promise<[number | undefined, number | undefined, string]> {
-  const parsed = await parseFlowchartInNode(text);
+  const parsed = await parseFlowchart(text);
   if (parsed.ok) throw new Error('was read');
   return [parsed.line, parsed.column, renderMessage(parsed.message, 'en')];
 }
-
-beforeAll(async () => {
-  // Loads Mermaid, which takes its time on a busy machine.
-  await parseOrThrow('flowchart LR\n a');
-});
 
 describe('parseFlowchart', () => {
   it('reads shapes, lines, labels and nesting', async () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseFlowchartInNode } from './mermaid-parser.ts';
+import { parseFlowchart } from './flowchart-parser.ts';
 
 const flowchartOfLines = (line: (n: number) => string, count: number): string =>
   `flowchart LR\n${Array.from({ length: count }, (_, n) => line(n)).join('\n')}`;
@@ -19,5 +19,5 @@ it.each([
   ['a chain', `flowchart LR\na${' --> a'.repeat(30_000)}`, false],
   ['an open bracket', `flowchart LR\n a["${'('.repeat(190_000)}"]`, false],
 ])('reads or refuses the largest texts: %s', async (_, text, accepted) => {
-  expect((await parseFlowchartInNode(text)).ok).toBe(accepted);
+  expect((await parseFlowchart(text)).ok).toBe(accepted);
 });
