@@ -39,6 +39,11 @@ outputs:
 runs:
   using: composite
   steps:
+    - uses: actions/setup-node@v7
+      with:
+        node-version: 26
+        package-manager-cache: false
+
     - name: Install Quorate
       id: install
       shell: bash

@@ -1,7 +1,7 @@
 # Quorate as a container: static files and NGINX, without root, on port 8080.
 #   docker build -f deploy/Dockerfile -t quorate .
 #   docker run --rm --read-only --tmpfs /tmp -p 8080:8080 quorate
-FROM node:22-slim AS build
+FROM node:26-slim AS build
 WORKDIR /src
 COPY package.json package-lock.json ./
 RUN npm ci

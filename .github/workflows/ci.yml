@@ -22,7 +22,7 @@ jobs:
     # The lab makes network namespaces, which needs root with all capabilities. The tests install
     # Debian's packages, and Ubuntu lacks some of them, such as firefox-esr.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --privileged --init --shm-size 2g
     steps:
       - uses: actions/checkout@v7
@@ -99,7 +99,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - name: The tag names the version
         if: github.ref_type == 'tag'
@@ -126,7 +126,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - run: npm ci
       - run: npm pack
       - name: Zip the page that npm pack has built

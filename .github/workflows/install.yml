@@ -21,7 +21,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - run: npm ci
       - run: npx vite build --config tools/build/vite.cli.config.ts
       - name: Remove what a new host would not have

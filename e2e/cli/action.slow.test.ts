@@ -19,9 +19,9 @@ interface Step {
 const root = path.resolve(import.meta.dirname, '../..');
 const action = parse(readFileSync(path.join(root, 'action.yml'), 'utf8')) as {
   inputs: Record<string, { default: string }>;
-  runs: { steps: [install: Step, check: Step] };
+  runs: { steps: [setUpNode: { with: { 'node-version': number } }, install: Step, check: Step] };
 };
-const [install, check] = action.runs.steps;
+const [setUpNode, install, check] = action.runs.steps;
 const { folder, quorate } = commandLine();
 const inFolder = (name: string): string => path.join(folder, name);
 const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as {
@@ -186,7 +186,13 @@ it('builds its archive, and checks the designs and diagrams of a repository', as
 }, 1_500_000);
 
 describeWith(['shellcheck'], 'the scripts of the action', () => {
-  it.each(action.runs.steps)('pass shellcheck, and contain no expression', ({ run }) => {
+  it('run in a Node that the package supports', () => {
+    expect(readFileSync(path.join(root, 'package.json'), 'utf8')).toContain(
+      `"node": ">=${setUpNode.with['node-version']}"`,
+    );
+  });
+
+  it.each([install, check])('pass shellcheck, and contain no expression', ({ run }) => {
     expect(run).not.toContain('${{');
     const args = ['--shell', 'bash', '--exclude', 'SC2153,SC2164', '-'];
     expect(

@@ -31,7 +31,7 @@ function collectTables() {
  *   `schema` is the path and text of the JSON Schema of a design.
  */
 export async function generateFiles() {
-  // Vite reads TypeScript, which Node 20 does not.
+  // Vite loads the source, because Node does not know `import.meta.glob`.
   const server = await createServer({
     root: ROOT,
     configFile: false,

@@ -7,7 +7,7 @@ export default defineConfig({
   build: {
     ssr: true,
     outDir: 'dist-lab',
-    target: 'node20',
+    target: 'node26',
     sourcemap: false,
     rolldownOptions: {
       input: {
