@@ -42,6 +42,10 @@ export async function expectAccessible(
     nodes
       // The size of shapes depends on the zoom. The outline has the same elements in full size.
       .filter(({ html }) => id !== 'target-size' || !html.includes('react-flow__node'))
+      // axe expects all text of a card in its accessible name, but only the title is its label.
+      .filter(
+        ({ html }) => id !== 'label-content-name-mismatch' || !html.includes('react-flow__node'),
+      )
       .map((node) => `${id}: ${node.target.join(' ')}: ${node.failureSummary ?? ''}`),
   );
   expect.soft(found, state).toEqual([]);

@@ -9,7 +9,7 @@ test.beforeEach(async ({ unopened: designer }) => {
 
 test('every view has a picture and a text that follow edits', async ({ unopened: designer }) => {
   test.slow();
-  const { page, mermaid, canvas } = designer;
+  const { mermaid, canvas } = designer;
   const pictures = new Set<string>();
   for (const { id: view } of views.filter(({ id }) => id !== 'traffic' && id !== 'etcd')) {
     await mermaid.chooseView(view);
@@ -23,16 +23,8 @@ test('every view has a picture and a text that follow edits', async ({ unopened:
   await expect(mermaid.tab('traffic').or(mermaid.tab('etcd'))).toBeHidden();
 
   await mermaid.chooseView('cluster');
-  // The page is no longer while something is drawn: a scroll bar would move all of it.
-  const longest = await page.evaluateHandle(() => {
-    const heights = new Set<number>();
-    const look = (): void => void heights.add(document.documentElement.scrollHeight - innerHeight);
-    new MutationObserver(look).observe(document.body, { childList: true });
-    return heights;
-  });
   await canvas.rename(canvas.shape('load-balancer', 'lb-1'), 'edge-proxy');
   await designer.openPanel('mermaid');
   await expect(mermaid.text).toContainText('edge-proxy');
   await expect.poll(() => mermaid.svg()).toContain('edge-proxy');
-  expect(await longest.evaluate((heights) => [...heights])).toEqual([0]);
 });

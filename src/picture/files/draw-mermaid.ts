@@ -28,7 +28,8 @@ const measurer: NonNullable<InitializeConfig['measurer']> = {
  */
 export async function drawMermaid(text: string, theme: PaintTheme): Promise<string> {
   try {
-    const mermaid = await loadMermaid({ theme: 'base', measurer });
+    // Lines with right angles, the default, take extra room and shift the rows of the view `zones`.
+    const mermaid = await loadMermaid({ theme: 'base', flowchart: { curve: 'basis' }, measurer });
     const { svg } = await mermaid.render('drawing', text);
     return flattenMermaidSvg(svg, theme);
   } catch (error) {
