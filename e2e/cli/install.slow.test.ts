@@ -39,14 +39,21 @@ it('works where it is installed from its archive, outside of its checkout', asyn
   }
   expect(installed).toMatchObject({ status: 0 });
   const packages = readdirSync(path.join(project, 'node_modules'));
-  expect(packages).toContain('jsdom');
-  for (const name of ['mermaid', 'react', 'vite', 'dejavu-fonts-ttf', '@expo-google-fonts'])
+  expect(packages).toContain('@resvg');
+  for (const name of [
+    '@mermaid-js',
+    'jsdom',
+    'react',
+    'vite',
+    'dejavu-fonts-ttf',
+    '@expo-google-fonts',
+  ])
     expect(packages).not.toContain(name);
   const files = readdirSync(path.join(project, 'node_modules/quorate'), {
     recursive: true,
     withFileTypes: true,
   }).filter((entry) => entry.isFile());
-  expect(files.length).toBeLessThan(950);
+  expect(files.length).toBeLessThan(900);
   expect(files.map(({ name }) => name)).toEqual(
     expect.arrayContaining(['Arimo-LICENSE.txt', 'DejaVu-LICENSE.txt']),
   );
