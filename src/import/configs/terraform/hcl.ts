@@ -18,6 +18,9 @@ export interface HclInputBlock {
   readonly blocks: readonly HclInputBlock[];
 }
 
+/** The parsed Terraform files by folder. Each file is one `HclInputBlock`. */
+export type Folders = ReadonlyMap<string, readonly HclInputBlock[]>;
+
 /** The children of a node, without comments. */
 export function childNodesOf(node: Node): Node[] {
   const children: Node[] = [];

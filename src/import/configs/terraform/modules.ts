@@ -1,6 +1,6 @@
 import { memoizeByText } from '../../../design/model/utils/memoize.ts';
 import type { Evaluator, NameScope } from './evaluate.ts';
-import type { HclInputBlock } from './hcl.ts';
+import type { Folders, HclInputBlock } from './hcl.ts';
 import {
   hclEntries,
   isList,
@@ -11,9 +11,7 @@ import {
   hclText,
   type Value,
 } from './values.ts';
-
-/** The parsed Terraform files by folder. Each file is one `HclInputBlock`. */
-export type Folders = ReadonlyMap<string, readonly HclInputBlock[]>;
+import { possibleInputs } from './variable-files.ts';
 
 /**
  * An attribute that only the provider sets, such as an ID. It keeps its `resource`, so that
@@ -141,15 +139,20 @@ const mostNesting = 6;
 
 /**
  * Expands the Terraform module in `root` into its resource instances, as far as the files determine
- * them.
+ * them. `ambiguous` names the variables that are unknown because `.tfvars` files disagree.
  */
 export function expandModule(
   root: string,
   folders: Folders,
   evaluator: Evaluator,
-): { resources: readonly Resource[]; uncounted: readonly Uncounted[] } {
+): {
+  resources: readonly Resource[];
+  uncounted: readonly Uncounted[];
+  ambiguous: readonly string[];
+} {
   const resources: Resource[] = [];
   const uncounted: Uncounted[] = [];
+  const ambiguous: string[] = [];
   const pending: (() => Value)[] = [];
 
   const instantiateModule = (
@@ -243,16 +246,10 @@ export function expandModule(
   };
 
   instantiateModule(root, [], (name) => {
-    const files = (folders.get(root) ?? []).filter(({ attributes }) => attributes.has(name));
-    // Prefers `terraform.tfvars` and `*.auto.tfvars`, which Terraform loads without `-var-file`.
-    const automatic = files.findLast(({ file }) =>
-      /(?:^|[/.])(?:terraform|auto)\.tfvars$/.test(file),
-    );
-    const file = automatic ?? (files.length === 1 ? files[0] : undefined);
-    return files.length === 0
-      ? undefined
-      : () => evaluator.valueOf(file?.attributes.get(name), () => undefined);
+    const [value, ...others] = possibleInputs(root, folders, name);
+    if (others.length > 0) return () => void ambiguous.push(name);
+    return value && (() => evaluator.valueOf(value, () => undefined));
   });
   for (const value of pending) value();
-  return { resources, uncounted };
+  return { resources, uncounted, ambiguous };
 }

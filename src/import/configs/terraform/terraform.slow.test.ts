@@ -166,3 +166,52 @@ it.each([
 ])('refuses %j', async (text, reason) => {
   await expect(importFiles({ 'main.tf': text })).rejects.toThrow(reason);
 });
+
+describe('files with variables', () => {
+  const project = {
+    'infra/main.tf': `variable "zones" { default = ["a", "b", "c"] }
+resource "aws_instance" "master" {
+  count             = 3
+  availability_zone = element(var.zones, count.index)
+}
+`,
+  };
+  const two = 'zones = ["a", "b"]\n';
+  const zonesOf = ({ topology: { failureDomains } }: Awaited<ReturnType<typeof importFiles>>) =>
+    failureDomains.map(({ name }) => name);
+
+  it.each(['infra/prod.tfvars', 'infra/env/prod.tfvars', 'env/prod/terraform.tfvars'])(
+    'replace the defaults from %s',
+    async (file) => {
+      const design = await importFiles({ ...project, [file]: two });
+      expect(zonesOf(design)).toEqual(['a', 'b']);
+      expect(design.notes).not.toContain('Skipped');
+    },
+  );
+
+  it('count if they agree, or if Terraform loads them in order', async () => {
+    const same = { 'infra/env/dev.tfvars': two, 'infra/env/prod.tfvars': two };
+    const ordered = { 'infra/a.auto.tfvars': two, 'infra/terraform.tfvars': 'zones = ["x"]\n' };
+    for (const files of [same, ordered])
+      expect(zonesOf(await importFiles({ ...project, ...files }))).toEqual(['a', 'b']);
+  });
+
+  it('do not count if they are samples, or belong to another module', async () => {
+    const other = {
+      'other/main.tf': 'variable "zones" {}\n',
+      'other/env/prod.tfvars': two,
+      'infra/sample-inventory/cluster.tfvars': two,
+    };
+    expect(zonesOf(await importFiles({ ...project, ...other }))).toEqual(['a', 'b', 'c']);
+  });
+
+  it.each([
+    ['infra/env/dev.tfvars', 'zones = ["x", "y", "z"]\n'],
+    ['infra/env/dev.tfvars', 'size = 1\n'],
+    ['infra/terraform.tfvars', 'zones = ["x", "y", "z"]\n'],
+  ])('give no value, and say so, if %s has %j', async (file, text) => {
+    const design = await importFiles({ ...project, 'infra/env/prod.tfvars': two, [file]: text });
+    expect(zonesOf(design)).toEqual([]);
+    expect(design.notes).toMatch(/“zones”.*only the .tfvars file/);
+  });
+});
