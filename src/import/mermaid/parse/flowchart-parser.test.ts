@@ -64,6 +64,16 @@ describe('parseFlowchart', () => {
     ]);
   });
 
+  it.each([
+    ['node-a<div>master</div>', 'node-a\nmaster'],
+    ['<p>cp-1</p><hr/><ul><li>api</li><li>etcd</li></ul>', 'cp-1\napi\netcd'],
+    ['<table><tr><td>cp-1</td><td>master</td></tr></table>', 'cp-1\nmaster'],
+    ['cp<b>-1</b>', 'cp-1'],
+    ['master&#45;6 R#amp;#35;D', 'master-6 R&#D'],
+  ])('reads the HTML of the label %s', async (html, label) => {
+    expect((await parseOrThrow(`flowchart LR\n a["${html}"]`)).vertices[0]?.label).toBe(label);
+  });
+
   it('leaves global variables unchanged', async () => {
     const before = Object.getOwnPropertyNames(globalThis);
     await parseOrThrow('flowchart LR\n a["<b>x</b>"] --> b');

@@ -95,6 +95,9 @@ function shapeOf(type: string | undefined): FlowchartVertex['shape'] {
 export function plainLabel(html: string): string {
   const text = withoutMarkdown(html)
     .replace(/<br\s*\/?>|\\n/gi, '\n')
+    .replace(/(?:<\/?(?:div|p|hr|h\d|ul|ol|li|table|tr|td|th)\b[^<>]*>\s*)+/gi, '\n')
+    // Mermaid takes the `#45;` of `&#45;` for its own entity, and adds a second `&`.
+    .replace(/&(&#\d+;)/g, '$1')
     .replace(/(^|\s)(?:fa[bklrs]?|mdi|logos):[\w-]+/g, '$1')
     .replace(/<(script|style)\b[^<>]*>[^<]*<\/\1>|<\/?[a-z][^<>]*>/gi, '');
   return decodeHTMLStrict(text)
