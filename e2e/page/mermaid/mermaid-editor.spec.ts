@@ -148,3 +148,24 @@ test('a new design closes the panel, which would cover the templates', async ({
   await designer.press('new-design');
   await expect(designer.mermaid.text).toBeHidden();
 });
+
+test('the typed line stays in view', async ({ unopened: { mermaid, page } }) => {
+  await mermaid.text.locator('.cm-line').first().click();
+  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.type('\nm9(master-9)');
+  await expect(mermaid.state).toContainText('master-9');
+  await expect(mermaid.text.locator('.cm-line', { hasText: 'm9(master-9)' })).toBeInViewport();
+});
+
+test('the browser asks before it closes an unapplied text', async ({ unopened: designer }) => {
+  const { mermaid, page } = designer;
+  const asks = (): Promise<boolean> =>
+    page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+  await expect.poll(asks).toBe(false);
+  await atEndOf(designer, 'master-3(master-3)');
+  await page.keyboard.type(' ');
+  expect(await asks()).toBe(true);
+  await page.keyboard.press('Backspace');
+  await expect(mermaid.text).toBeFocused();
+  expect(await asks()).toBe(false);
+});

@@ -34,6 +34,17 @@ export const mermaidWork = createStore<Readonly<Record<string, MermaidWork | und
   () => ({}),
 );
 
+const confirmUnload = (event: BeforeUnloadEvent): void => event.preventDefault();
+
+// Drafts are not stored, so the browser asks before the page closes with one.
+mermaidWork.subscribe((all) => {
+  const hasDraft = Object.values(all).some((work) =>
+    Object.values(work?.drafts ?? {}).some(Boolean),
+  );
+  if (hasDraft) addEventListener('beforeunload', confirmUnload);
+  else removeEventListener('beforeunload', confirmUnload);
+});
+
 /**
  * The views that have a tab in the Mermaid panel: those offered for the design, and any with a
  * draft that the user typed.

@@ -59,9 +59,11 @@ export function CodeMirrorEditor({
     return () => code.destroy();
   }, []);
   useEffect(() => {
-    const marks = [markErrors(markers), highlightChangedLines(changedLines)];
-    mounted.current?.configure({ labels, ariaLabel, readOnly, marks });
-  }, [labels, ariaLabel, readOnly, markers, changedLines]);
+    mounted.current?.configure({ labels, ariaLabel, readOnly });
+  }, [labels, ariaLabel, readOnly]);
+  useEffect(() => {
+    mounted.current?.setMarks([markErrors(markers), highlightChangedLines(changedLines)]);
+  }, [markers, changedLines]);
   useEffect(() => mounted.current?.setText(value), [value]);
   useEffect(() => {
     mounted.current?.view.dispatch({ annotations: isolateHistory.of('full') });

@@ -78,21 +78,21 @@ export interface CodeSettings {
   labels: CodeLabels;
   ariaLabel: string;
   readOnly: boolean;
-  marks: Extension;
 }
 
 /** A CodeMirror view that a component keeps in sync with its props. */
 export interface MountedCode {
   view: EditorView;
   setText: (text: string) => void;
+  /** Call it only if a setting has changed, because new `phrases` make CodeMirror lose its scroll position. */
   configure: (settings: CodeSettings) => void;
+  setMarks: (marks: Extension) => void;
   destroy: () => void;
 }
 
-function settingsExtension({ labels, ariaLabel, readOnly, marks }: CodeSettings): Extension {
+function settingsExtension({ labels, ariaLabel, readOnly }: CodeSettings): Extension {
   return [
     EditorState.readOnly.of(readOnly),
-    marks,
     // Set `tabindex` for accessibility checkers, some of which miss that editable elements are
     // always focusable.
     EditorView.contentAttributes.of({ 'aria-label': ariaLabel, tabindex: '0' }),
@@ -121,6 +121,7 @@ function settingsExtension({ labels, ariaLabel, readOnly, marks }: CodeSettings)
 export function mountCodeMirror(host: HTMLElement, extension: Extension): MountedCode {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
   const settings = new Compartment();
+  const marks = new Compartment();
   const view = new EditorView({
     parent: root,
     root,
@@ -138,6 +139,7 @@ export function mountCodeMirror(host: HTMLElement, extension: Extension): Mounte
         ),
         codeTheme,
         settings.of([]),
+        marks.of([]),
         extension,
       ],
     }),
@@ -156,6 +158,9 @@ export function mountCodeMirror(host: HTMLElement, extension: Extension): Mounte
     },
     configure(next) {
       view.dispatch({ effects: settings.reconfigure(settingsExtension(next)) });
+    },
+    setMarks(next) {
+      view.dispatch({ effects: marks.reconfigure(next) });
     },
     destroy() {
       view.destroy();
