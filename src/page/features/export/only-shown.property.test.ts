@@ -79,6 +79,9 @@ it('puts the design into every document of a user who asks for it', async () => 
 });
 
 it('copies an unapplied Mermaid draft only in its panel', async () => {
+  // A draft makes the page listen to `beforeunload`.
+  vi.stubGlobal('addEventListener', () => undefined);
+  vi.stubGlobal('removeEventListener', () => undefined);
   const workspace = workspaceOf((await fc.sample(designs, { numRuns: 1 }))[0]!);
   const present = mermaidToCopy(workspace, 'design');
   const draft = { text: 'flowchart TD\nold', drawn: { text: '', shapes: new Map(), notes: [] } };
