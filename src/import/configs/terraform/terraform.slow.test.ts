@@ -189,6 +189,14 @@ resource "aws_instance" "master" {
     },
   );
 
+  it.each(['infra/terraform.tfvars.json', 'infra/env/prod.tfvars.json'])(
+    'can be JSON: %s',
+    async (file) => {
+      const text = JSON.stringify({ tags: { team: 'x' }, zones: ['a', 'b'] }, null, 2);
+      expect(zonesOf(await importFiles({ ...project, [file]: text }))).toEqual(['a', 'b']);
+    },
+  );
+
   it('count if they agree, or if Terraform loads them in order', async () => {
     const same = { 'infra/env/dev.tfvars': two, 'infra/env/prod.tfvars': two };
     const ordered = { 'infra/a.auto.tfvars': two, 'infra/terraform.tfvars': 'zones = ["x"]\n' };

@@ -2,7 +2,7 @@ import type { Expression, Folders } from './hcl.ts';
 
 /**
  * Returns the values that the `.tfvars` files can give a variable of the module in `root`.
- * Undefined stands for the variable's default. There are several if the value depends on which
+ * Undefined means the variable's default. There are several if the value depends on which
  * file the user passes with `-var-file`.
  */
 export function possibleInputs(
@@ -14,8 +14,8 @@ export function possibleInputs(
   const named = (pattern: RegExp) => own.filter(({ file }) => pattern.test(file));
   // Terraform loads these without `-var-file`, in this order, and the last value wins.
   const automatic = [
-    ...named(/(?:^|\/)terraform\.tfvars$/),
-    ...named(/\.auto\.tfvars$/).toSorted((a, b) => (a.file < b.file ? -1 : 1)),
+    ...named(/(?:^|\/)terraform\.tfvars(?:\.json)?$/),
+    ...named(/\.auto\.tfvars(?:\.json)?$/).toSorted((a, b) => (a.file < b.file ? -1 : 1)),
   ];
   const loaded = automatic.findLast(({ attributes }) => attributes.has(name))?.attributes.get(name);
   const passed = [...folders]
@@ -28,7 +28,22 @@ export function possibleInputs(
   return [...new Map(values.map((value) => [textOf(value), value])).values()];
 }
 
-const isVariableFile = ({ file }: { readonly file: string }): boolean => file.endsWith('.tfvars');
+/**
+ * Rewrites a `.tfvars.json` file as HCL, in which every JSON value is an expression. Invalid JSON
+ * stays as it is, so that `parseHcl` reports it.
+ */
+export function variablesAsHcl(json: string): string {
+  try {
+    return Object.entries(JSON.parse(json) as object)
+      .map(([name, value]) => `${name} = ${JSON.stringify(value)}\n`)
+      .join('');
+  } catch {
+    return json;
+  }
+}
+
+const isVariableFile = ({ file }: { readonly file: string }): boolean =>
+  /\.tfvars(?:\.json)?$/.test(file);
 
 /**
  * Whether the `.tfvars` files in `folder` are for the module in `root`. They are for the nearest
