@@ -38,6 +38,24 @@ it('looks for flags that stop etcd 3.7, before it replaces a program', () => {
   expect(units.map(statusWith)).toEqual([0, 1, 1]);
 });
 
+it.each([
+  ['3.6.9', 0],
+  ['3.6.14', 0],
+  ['3.6.15', 1],
+  ['3.7.0', 1],
+  ['', 1],
+])('does not replace a newer member: running version “%s” gives status %i', (running, status) => {
+  const { steps } = planWithTexts(designWithEtcdVersion('3.6.11'), designWithEtcdVersion('3.6.14'));
+  const run = steps('upgrade-etcd')[0]?.run ?? '';
+  expect(run).toMatch(/etcd-3 'running=[^]*etcd-install\.sh/);
+  const [, check = ''] = /'(running=.*)'/.exec(run) ?? [];
+  const answer = running === '' ? 'false' : `echo https://127.0.0.1:2379, 8e9e, ${running}, 20 kB`;
+  const line = check.replace(/(?<=\$\().*endpoint status/, answer);
+  const ran = spawnSync('sh', ['-c', line], { encoding: 'utf8' });
+  expect(ran.status).toBe(status);
+  expect(ran.stderr.includes(`etcd ${running} is running`)).toBe(status === 1 && running !== '');
+});
+
 it('does not downgrade', () => {
   const { titles, obstacles } = planWithTexts(
     designWithEtcdVersion('3.6.14'),
