@@ -50,6 +50,12 @@ describe('an upgrade with etcd on the masters', () => {
     );
   });
 
+  it('needs the patch number of its target, which kubeadm’s settings must match', () => {
+    const from = stackedWith({ kubernetesVersion: '1.35.12' });
+    const { titles, obstacles } = planWithTexts(from, stackedWith({ kubernetesVersion: '1.36' }));
+    expect([titles, obstacles]).toEqual([[], [expect.stringContaining('without a patch number')]]);
+  });
+
   it('checks for cgroup v2 before the first version whose kubelet needs it', () => {
     const from = stackedWith({ kubernetesVersion: '1.34.13' });
     const { steps } = planWithTexts(from, stackedWith({ kubernetesVersion: '1.36.8' }));
