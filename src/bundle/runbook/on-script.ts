@@ -50,6 +50,13 @@ export function sshHelperFiles(
   hosts: readonly SiteHost[],
   language: Language,
 ): BundleFile[] {
+  const addresses = addressesByName(hosts);
+  // A plan calls a host by its address if a new host takes its name.
+  const replaced = hosts.flatMap(({ name, address = name }) =>
+    addresses.get(name) === address
+      ? []
+      : `        ${sh(address)}) address=$1 ${assignment('host_name', name)} ;;`,
+  );
   const content = script(
     [header, ...usage],
     [
@@ -57,11 +64,13 @@ export function sshHelperFiles(
       assignment('port', port === usualAccess.sshPort ? '' : port),
       assignment('jump', jumpHost ?? ''),
       'find_address() {',
+      '    host_name=$1',
       '    case $1 in',
       ...Array.from(
-        addressesByName(hosts),
+        addresses,
         ([name, address]) => `        ${sh(name)}) ${assignment('address', address)} ;;`,
       ),
+      ...new Set(replaced),
       `        '' | *[!0-9a-f.:]*) fail "$1 is not a host of this design" ;;`,
       '        *.*.*.* | *:*) address=$1 ;;',
       '        *) fail "$1 is not a host of this design" ;;',

@@ -1,25 +1,21 @@
-import { groupBy } from '../../design/model/utils/group-by.ts';
 import type { Message } from '../../design/model/message.ts';
 import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { urlHost } from '../../design/site/site.ts';
 import { command } from '../../format/shell.ts';
 import type { BundleFile } from '../exporter.ts';
-import {
-  markerMasterAddresses,
-  markerClusterName,
-  servedPorts,
-} from '../install-script/host-mark.ts';
+import { markerMasterAddresses, markerClusterName } from '../install-script/host-mark.ts';
 import { nodeProxyHosts } from '../load-balancer/node-proxy.ts';
 import { vipsWithHolders } from '../procedures/balancers.ts';
 import { rewriteControlPlane } from '../procedures/upgrade.ts';
+import { hostDeclarations, portFacts } from '../runner/host-declarations.ts';
 import { settingsChecksumFile } from '../runner/settings-checksum-file.ts';
 import { stepScriptFiles } from '../runner/step-script.ts';
 import { exampleLabelMessages } from './closing-step.ts';
 import { etcdRunModeOn } from './cluster-steps.ts';
 import { runningClusterProcedures, adaptStepForSetup, type SetupScope } from './setup-steps.ts';
 import { hasInstallScript, type RunbookStep } from './step.ts';
-import { kubernetesRelease } from '../../design/site/kubernetes-release.ts';
+import { kubernetesRelease, masterVersionTags } from '../../design/site/kubernetes-release.ts';
 import { designTitle } from '../../picture/design-title.ts';
 
 /** `setup.sh` with its runner, and the settings that it compares with those of a running cluster. */
@@ -49,6 +45,7 @@ export function setupScriptFiles(
         cluster: markerClusterName(cluster),
         masters: markerMasterAddresses(site),
         release: kubernetesRelease(cluster).tag,
+        versions: masterVersionTags(index.topology).join(' '),
         port: cluster.apiServerPort,
         ...(vips.length > 0 && { vips: vips.join(' ') }),
         endpoint: `${urlHost(host)}:${port}`,
@@ -84,18 +81,10 @@ function hostDeclarationLines({ context, written }: SetupScope): string[] {
   const hosts = [...new Set([...site.controlPlanes, ...site.hosts])].filter((at) =>
     hasInstallScript(at, written),
   );
-  const groups = groupBy(hosts, (at) =>
-    [
-      ...(at.controlPlane ? ['master'] : at.worker ? ['worker'] : []),
-      ...(at.loadBalancer ? ['load-balancer'] : []),
-      ...(etcdRunModeOn(context, at) === 'service' ? ['etcd'] : []),
-      ...servedPorts(at, index.topology.cluster.apiServerPort, proxied.has(at)).map(
-        (port) => `port=${port}`,
-      ),
-    ].join(' '),
-  );
-  return Array.from(
-    groups,
-    ([facts, alike]) => `${command('in_design', alike.map(({ name }) => name).join(','))} ${facts}`,
-  );
+  return hostDeclarations('in_design', hosts, (at) => [
+    ...(at.controlPlane ? ['master'] : at.worker ? ['worker'] : []),
+    ...(at.loadBalancer ? ['load-balancer'] : []),
+    ...(etcdRunModeOn(context, at) === 'service' ? ['etcd'] : []),
+    ...portFacts(at, index.topology.cluster, proxied.has(at)),
+  ]);
 }

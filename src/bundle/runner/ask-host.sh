@@ -4,14 +4,15 @@
 own=/etc/quorate kube=/etc/kubernetes found=''
 is() { found="$found $*"; }
 has() { case "$found " in *" $1 "*) ;; *) return 1 ;; esac; }
+# check_name, which install.sh has too, calls this function.
+wrong() { is misnamed "name=$name" "expected=$host" "address=${host_address:-}"; }
 
 ask() {
     # First, because a kubeadm that ends during the other questions would look as if it had failed.
     for lock in /run/kubeadm-init.lock /run/kubeadm-join.lock; do
         [ ! -e "$lock" ] || flock -n "$lock" true || is busy
     done
-    name=$(uname -n | tr '[:upper:]' '[:lower:]')
-    [ "${name%%.*}" = "${host%%.*}" ] || is misnamed "name=$name"
+    check_name
     ask_mark
     # Without ss, which a bare host can lack. 0A is the state of a port that listens.
     for table in /proc/net/tcp /proc/net/tcp6; do
@@ -79,15 +80,16 @@ ask_node() {
         return
     fi
     [ -e "$kube/kubelet.conf" ] || { is damaged; return; }
-    is node programs "version=${kubelet#* }"
-    case ${kubelet#* } in "${release%.*}".*) ;; *) is other-version ;; esac
+    is node programs
+    ask_version
     [ -e "$own/unfinished-joined" ] || is joined
     # The kubelet's certificate has the name under which the node joined, whatever the host is called now.
     node=$(openssl x509 -noout -subject -in /var/lib/kubelet/pki/kubelet-client-current.pem 2>/dev/null |
         sed -n 's/.*system:node:\([a-z0-9.-]*\).*/\1/p')
+    [ "$node" != "$host" ] || is certified
     if [ -n "$node" ] && { [ "$node" != "$host" ] || has misnamed; }; then is renamed "joined-as=$node"; fi
     # Only the first certificate, and without line ends, because kubeadm writes a worker's copy itself.
-    is "authority=$(sed -n '/BEGIN/,$p; /END/q' "$kube/pki/ca.crt" | tr -d '\r\n' | cksum | cut -d' ' -f1)"
+    [ ! -s "$kube/pki/ca.crt" ] || is "authority=$(sed -n '/BEGIN/,$p; /END/q' "$kube/pki/ca.crt" | tr -d '\r\n' | cksum | cut -d' ' -f1)"
     set --
     # On a new node, an older file is left from something else than this cluster.
     if [ -e "$own/untested" ]; then is untested; set -- -newer "$kube/pki/ca.crt"; fi
@@ -96,6 +98,15 @@ ask_node() {
     is "endpoint=$(sed -n "s/[\"']//g; s/^controlPlaneEndpoint: //p" "$kube/kubeadm/init.yaml")"
     grep -qs goaway-chance "$kube/manifests/kube-apiserver.yaml" || is no-goaway
     ! curl -fks -m 10 "https://localhost:$port/readyz" >/dev/null || is serves
+}
+# From the manifest, because the API server can be down, and the kubelet can have another version.
+ask_version() {
+    for file in "$kube/manifests/kube-apiserver.yaml" "$kube/stopped/kube-apiserver.yaml"; do
+        [ -e "$file" ] || continue
+        tag=$(sed -n 's/^[ -]*image: .*kube-apiserver[^:]*:\(v[0-9]*\.[0-9]*\.[0-9]*\).*/\1/p' "$file" | head -n 1)
+        is "runs=${tag:-unknown}"
+        return
+    done
 }
 # The shell reads this script from its input, which no program may take.
 ask </dev/null

@@ -238,7 +238,7 @@ do_check() {
 do_undo() {
     ask_all_hosts
     refuse_foreign
-    require_one_cluster
+    require_one_cluster ours
     any ours || stop 1 nothingMarked
     # After a failed kubeadm init, the design is often corrected first.
     if any node; then require_same_design; fi
@@ -271,7 +271,7 @@ do_undo() {
 }
 do_reset() {
     ask_all_hosts
-    require_one_cluster
+    require_one_cluster ours
     show_foreign
     any ours || { tell nothingMarked; return; }
     compare_design
@@ -303,7 +303,7 @@ do_adopt() {
     ask_all_hosts
     learn "$(pick older)" ours -foreign
     refuse_foreign
-    require_one_cluster
+    require_one_cluster ours
     any ours || stop 1 nothingToAdopt
     if cluster_has_data; then
         require_working_cluster

@@ -52,7 +52,7 @@ login_works=80 sudo_fails=81
 connect() {
     exec 4>&- 5>&-
     find_address "$host"
-    remote="${sudo}sh -c 'unset $proxies; umask 022; PATH=\$PATH:$programs; export host=$host; $quoted'"
+    remote="${sudo}sh -c 'unset $proxies; umask 022; PATH=\$PATH:$programs; export host=$host_name host_address=$address; $quoted'"
     case $action in
         # Status 0 would prove nothing: a system image can let root in, and run its own command instead.
         --login) remote="${sudo}sh -c : || exit $sudo_fails; exit $login_works" ;;

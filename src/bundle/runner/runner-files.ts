@@ -1,6 +1,7 @@
 import type { Language } from '../../design/model/message.ts';
-import { shellComments } from '../../format/shell.ts';
+import { defineFunction, shellComments } from '../../format/shell.ts';
 import { joinFileLines } from '../../format/text.ts';
+import { hostNeeds } from '../checks/host-requirements.ts';
 import type { BundleFile } from '../exporter.ts';
 import { messageShellFunction, type RunnerKind } from './texts.ts';
 
@@ -25,8 +26,8 @@ export function runnerScriptLines(name: string): string[] {
 
 /** The files in `runner/` that `setup.sh` and `change.sh` source, in order. */
 export const runnerParts = {
-  setup: ['texts', 'steps', 'sort-hosts', 'install-steps'],
-  change: ['texts', 'steps', 'plan-steps'],
+  setup: ['texts', 'steps', 'verify-hosts', 'sort-hosts', 'install-steps'],
+  change: ['texts', 'steps', 'verify-hosts', 'plan-steps'],
 } as const;
 
 /** The folder `runner/`. Apart from the header and the language, it is the same for every design. */
@@ -36,6 +37,7 @@ export function runnerFiles(kind: RunnerKind, header: string, language: Language
     content: joinFileLines([
       '#!/bin/sh',
       ...shellComments(header, ...more),
+      ...(name === 'ask-host' ? defineFunction('check_name', hostNeeds.name) : []),
       ...(name === 'texts' ? messageShellFunction(kind, language) : runnerScriptLines(name)),
     ]),
     mode: 0o755,

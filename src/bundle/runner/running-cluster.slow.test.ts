@@ -63,8 +63,10 @@ it.each([false, true])('adds a worker and two masters (external etcd: %s)', (ext
   const said = expectExitStatus(0, hosts.setup());
   expect(said.match(/^\S+ Ready$/gm)).toHaveLength(5);
   expect(said).toMatch(/goaway-chance.*bundle\/on master-1 'kubeadm upgrade node phase/);
-  for (const name of ['master-1', 'master-2', 'master-3'])
-    hosts.happen(`${name}/etc/kubernetes/manifests/kube-apiserver.yaml`, '--goaway-chance=0.001');
+  for (const name of ['master-1', 'master-2', 'master-3']) {
+    const manifest = `${name}/etc/kubernetes/manifests/kube-apiserver.yaml`;
+    hosts.happen(manifest, `${hosts.read(manifest)}--goaway-chance=0.001`);
+  }
   expect(expectExitStatus(0, hosts.setup())).not.toContain('goaway-chance');
   expect(hosts.read('lb-2/etc/haproxy/haproxy.cfg')).toContain('10.0.0.23');
   expect(hosts.read('master-1/etc/quorate/topology.json')).toContain('worker-2');
@@ -171,12 +173,16 @@ const listens = { 'proc/net/tcp': '0: 00000000:192B 00000000:0000 0A\n' };
 it.each([
   ['worker-1', { 'etc/kubernetes/kubelet.conf': '' }, 'kubelet.conf'],
   ['master-2', { 'var/lib/etcd/member/db': '' }, '/var/lib/etcd/member'],
-  ['master-1', { 'etc/kubernetes/admin.conf': '', 'etc/quorate/cluster': 'shop\n' }, 'Its mark'],
+  [
+    'master-1',
+    { 'etc/kubernetes/admin.conf': '', 'etc/quorate/cluster': 'shop\n' },
+    'another cluster',
+  ],
   ['lb-1', listens, 'port 6443'],
   [
     'lb-2',
     { ...listens, 'etc/quorate/cluster': 'shop\n', 'etc/quorate/masters': '10.9.0.21\n' },
-    'Its mark',
+    'another cluster',
   ],
 ])('never touches the foreign host %s', (name, files, reason) => {
   const hosts = hostsWithHarmCheck(shopDesign(2, 1));
@@ -184,7 +190,7 @@ it.each([
   const before = filesOnAllHosts(hosts);
   for (const words of [[], ['--from', '2'], ['--undo', '2'], ['--reset']]) {
     const said = expectExitStatus(words[0] === '--reset' ? 0 : 1, hosts.setup(words, named));
-    expect(said).toMatch(new RegExp(`${name}: foreign.*${reason}`));
+    expect(said).toMatch(new RegExp(`${name}: .*${reason}`));
   }
   expectExitStatus(1, hosts.setup(['--adopt'], named));
   expect(filesOnAllHosts(hosts)).toEqual(before);
@@ -208,7 +214,7 @@ it('adopts the hosts of an older bundle, if the design has all masters of one cl
   expectExitStatus(0, hosts.setup(['--adopt'], named));
   expectExitStatus(0, hosts.setup());
   hosts.happen('worker-1/etc/kubernetes/pki/ca.crt', 'BEGIN other');
-  expect(expectExitStatus(1, hosts.setup(['--reset'], named))).toContain('not one cluster');
+  expect(expectExitStatus(1, hosts.setup(['--reset'], named))).toContain('different clusters');
 });
 
 it('rolls steps back and does them again, in the same cluster', () => {

@@ -66,6 +66,7 @@ export function stepScriptFiles(given: StepScript): BundleFile[] {
       const name = command('commands', part, item.terminal ?? 'logs');
       return [...only, ...hereDocCall(name, functions.takeFrom(item.commands))];
     }
+    if (item.verifies !== undefined) return [command('verify_late', part, item.verifies)];
     if (item.byHand !== undefined) {
       return [
         ...hereDocCall(`done_if ${part}`, functions.takeFrom(item.byHand.isDone ?? [])),

@@ -32,8 +32,8 @@ draft                 | 2 enter         | 2 enter         | 2 enter         | 2 
 second start          | 2 running       | 2 running       | 2 running       | 2 running       | 2 running        | 2 running       | 2 running
 interrupted           | 1 interrupted   | 1 interrupted   | 1 interrupted   | 1 interrupted   | 1 interrupted    | 1 interrupted   | 1 interrupted
 kubeadm never ends    | 1 busy          | 1 busy          | 1 busy          | 0               | 1 busy           | 1 busy          | 1 busy
-silent host           | 1 goOn          | 1 goOn          | 1 goOn          | 0               | 1 goOn           | 1 goOn          | 1 goOn
-other host name       | 1 unchanged     | 1 unchanged     | 1 unchanged     | 0               | 1 unchanged      | 1 unchanged     | 1 unchanged
+silent host           | 1 correctOrFix  | 1 correctOrFix  | 1 correctOrFix  | 0               | 1 correctOrFix   | 1 correctOrFix  | 1 correctOrFix
+other host name       | 1 correctOrFix  | 1 correctOrFix  | 1 correctOrFix  | 0               | 1 correctOrFix   | 1 correctOrFix  | 1 correctOrFix
 node with a new name  | 1 cannotRename  | 1 cannotRename  | 1 cannotRename  | 0               | 1 cannotRename   | 1 cannotRename  | 1 cannotRename
 also in the design    | 1 cannotRename  | 1 cannotRename  | 1 cannotRename  | 0               | 1 cannotRename   | 1 cannotRename  | 1 cannotRename
 other copy runs       | 3 declined      | 3 declined      | 0               | 0               | 3 declined       | 3 declined      | 3 declined
@@ -48,6 +48,8 @@ unreadable journal    | 1 noProgress    | 1 noProgress    | 1 noProgress    | 0 
 plan under way        | 2 planUnderWay  | 2 planUnderWay  | 2 planUnderWay  | 0               | 3 otherName      | 3 otherName     | 3 otherName
 no record             | 2 noRecord      | 2 noRecord      | 2 noRecord      | 0               | 3 otherName      | 3 otherName     | 3 otherName
 other version         | 2 otherVersion  | 2 otherVersion  | 2 otherVersion  | 0               | 3 otherName      | 3 otherName     | 2 otherVersion
+mixed versions        | 2 mixedVersions | 2 mixedVersions | 2 mixedVersions | 0               | 3 otherName      | 3 otherName     | 2 mixedVersions
+unknown version       | 1 noVersion     | 1 noVersion     | 1 noVersion     | 0               | 3 otherName      | 3 otherName     | 1 noVersion
 other endpoint        | 2 otherEndpoint | 2 otherEndpoint | 2 otherEndpoint | 0               | 3 otherName      | 3 otherName     | 2 otherEndpoint
 design lacks a host   | 2 needsPlan     | 2 needsPlan     | 2 needsPlan     | 0               | 2 needsPlan      | 2 resetOther    | 3 otherName
 lost node is back     | 1 returned      | 1 returned      | 1 returned      | 0               | 3 otherName      | 3 otherName     | 3 otherName
@@ -70,6 +72,9 @@ read-only masters   | 1 notNoted      | 1 notNoted      | 1             | 2 undo
 other start         | 3 otherName     | 3 otherName     | 1             | 2 undoOrder
 lost host runs      | 1 stillRuns     | 1 stillRuns     | 1             | 2 undoOrder
 new host is in use  | 3 otherName     | 3 otherName     | 1             | 2 undoOrder
+silent host         | 1 correctOrFix  | 1 correctOrFix  | 0             | 1 correctOrFix
+other host name     | 1 correctOrFix  | 1 correctOrFix  | 1 correctOrFix | 1 correctOrFix
+other version       | 2 otherVersion  | 2 otherVersion  | 0             | 3 otherName
 setup.sh followed   | 2 overtaken     | 3 otherName     | 0             | 2 overtaken
 other plan followed | 2 overtaken     | 0               | 0             | 2 overtaken
 other plan stopped  | 3 otherName     | 3 otherName     | 1             | 2 undoOrder

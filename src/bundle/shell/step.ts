@@ -25,7 +25,7 @@ export type StepItem = StepText | StepCommands | { readonly list: readonly Messa
 interface Conditional {
   /**
    * A condition on hosts, such as `due !node`. `setup.sh` runs the item only if a host matches. See
-   * `pick` in `runner/sort-hosts.sh`.
+   * `pick` in `runner/verify-hosts.sh`.
    */
   readonly only?: string;
   /** Set if only the page has the item, for a person to read or type. Scripts leave it out. */
@@ -41,6 +41,11 @@ export interface StepText extends Conditional {
   readonly byHand?: { readonly isDone?: readonly string[] };
   /** Lines to add (`+`) and to remove (`-`) in a file, which are shown below a manual task. */
   readonly diff?: readonly string[];
+  /**
+   * A host that `change.sh` verifies here, because it may not respond earlier. The script verifies
+   * all others before its first step.
+   */
+  readonly verifies?: string;
   /** When a script prints this text: after a failure, or as a reminder at the end. */
   readonly shown?: 'on-failure' | 'at-end';
 }

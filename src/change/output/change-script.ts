@@ -14,17 +14,13 @@ import { writeDocument } from '../../design/persistence/write-document.ts';
 import { buildSite, type SiteHost } from '../../design/site/site.ts';
 import { joinWithSpaces } from '../../report/blocks/inline.ts';
 import type { CheckedPlan, ChangeStep } from '../change-plan.ts';
+import { withAddressLogins } from '../designs/address-logins.ts';
 import { describeNamedChanges } from './describe-step-changes.ts';
+import { loginsOf, newHostDeclarations, versionsByStep } from './expected-hosts.ts';
 import { problemText, planTexts } from './plan-report.ts';
 
-/**
- * Lists hosts by address, separated by commas, because a plan can give a host's name to another
- * host.
- */
-const addressList = (hosts: readonly SiteHost[]): string =>
-  [...new Set(hosts.map(({ name, address = name }) => address))].join(',');
-
-const mastersOf = (design: Topology) => buildSite(indexTopology(design)).controlPlanes;
+const commaList = (logins: readonly string[]): string => [...new Set(logins)].join(',');
+const loginOf = ({ name, login = name }: SiteHost): string => login;
 
 /** `change.sh` with its runner, and the record of the target design that it leaves on the masters. */
 export function changeScriptFiles(
@@ -39,7 +35,8 @@ export function changeScriptFiles(
   const finalHosts = site.hosts.filter(
     (at) => at.controlPlane ?? at.worker ?? at.etcd ?? at.loadBalancer,
   );
-  const addresses = new Set(running.map(({ address }) => address));
+  const mastersOf = (design: Topology) =>
+    withAddressLogins(buildSite(indexTopology(design)), site.hosts).controlPlanes;
   const lost = new Set(
     steps.flatMap(({ kind, hosts }) => (kind === 'remove-dead-host' ? hosts : [])),
   );
@@ -47,10 +44,11 @@ export function changeScriptFiles(
   // For each step, the masters that store the plan's progress. Only those that exist before the
   // step count, because a host that has not joined could belong to another cluster.
   const keepers = steps.map((step, at) =>
-    mastersOf((steps[at - 1] ?? step).topology).filter(
-      ({ host }) => at > lastLoss || !lost.has(host.id),
-    ),
+    mastersOf((steps[at - 1] ?? step).topology)
+      .filter(({ host }) => at > lastLoss || !lost.has(host.id))
+      .map(loginOf),
   );
+  const versions = versionsByStep(plan);
   const groups = splitIntoBatches([...site.controlPlanes, ...site.workers]);
   const allReady = master && [
     failureHint({
@@ -67,15 +65,20 @@ export function changeScriptFiles(
       variables: {
         cluster: markerClusterName(goal.cluster),
         masters: markerMasterAddresses(site),
-        all_masters: addressList([...keepers.flat(), ...site.controlPlanes]),
-        lost_hosts: addressList(running.filter(({ host }) => plan.dead?.includes(host.id))),
-        new_hosts: addressList(finalHosts.filter(({ address }) => !addresses.has(address))),
-        final_masters: addressList(site.controlPlanes),
-        final_hosts: addressList(finalHosts),
+        all_masters: commaList([...keepers.flat(), ...site.controlPlanes.map(loginOf)]),
+        // By address, because a lost host's name can belong to its replacement.
+        lost_hosts: commaList(
+          running.flatMap(({ host, name, address = name }) =>
+            plan.dead?.includes(host.id) ? address : [],
+          ),
+        ),
+        final_masters: commaList(site.controlPlanes.map(loginOf)),
+        final_hosts: commaList(finalHosts.map(loginOf)),
         // Makes the script's checksum depend on the target design. The progress journal identifies
         // a plan by that checksum, and two plans can differ only in their files.
         target: shortTopologyHash(goal),
       },
+      declarations: newHostDeclarations(plan, finalHosts),
       steps: steps.map((step, at) => ({
         number: at + 1,
         step,
@@ -83,7 +86,10 @@ export function changeScriptFiles(
         confirm: confirmationText(step),
         parts: { way_back: snapshotLookups(steps, at) },
         settings: {
-          keepers: addressList(keepers[at] ?? []),
+          keepers: commaList(keepers[at] ?? []),
+          logins: commaList([...(keepers[at] ?? []), ...loginsOf([...step.run, ...step.check])]),
+          undo_logins: commaList(loginsOf(step.undo)),
+          versions: versions[at]?.join(' ') ?? '',
           ...(step.noReturn && { no_return: 'yes' }),
         },
       })),

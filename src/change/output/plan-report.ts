@@ -36,7 +36,7 @@ export const planTexts = {
     en: 'Run the commands in the folder that contains {folders}. These hold the files for each host.',
   },
   script: {
-    en: '`sh change.sh`, which comes with the files of this plan, runs these steps. It asks before each one that stops the API, gives up a VIP, turns a host off or cannot be rolled back. With `--to 1`, it only saves a snapshot and shows what would change.',
+    en: '`sh change.sh`, which comes with the files of this plan, runs these steps. It asks before each one that stops the API, gives up a VIP, turns a host off or cannot be rolled back. With `--to 1`, it only verifies the hosts, saves a snapshot and shows what would change. Run that first even if you type the commands yourself, because only the script compares each host’s name and Kubernetes version with the design.',
   },
   leftovers: {
     en: 'Each host keeps the files that install.sh replaces in `{folder}`. A rollback leaves these copies, the plan’s journal and the uploaded folders. It also leaves installed packages with their system settings, ports opened in firewalld or ufw, and the spread of CoreDNS.',

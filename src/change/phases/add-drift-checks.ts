@@ -3,7 +3,6 @@ import { parseCidr } from '../../design/model/network/ip.ts';
 import { flattenKubeadmFields } from '../../design/model/control-plane/kubeadm-fields.ts';
 import { message } from '../../design/model/message.ts';
 import { onHost } from '../../bundle/shell/remote.ts';
-import { parseRelease } from '../../design/model/releases/release.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { command } from '../../format/shell.ts';
 import type { PlanItem } from '../change-plan.ts';
@@ -52,7 +51,7 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
       ? []
       : installScriptCall(at, `${own.folder}/`, '--dry-run');
   });
-  const { kubernetesVersion, podSubnets, serviceSubnets, dnsDomain } = first.topology.cluster;
+  const { podSubnets, serviceSubnets, dnsDomain } = first.topology.cluster;
   const { kubeadm, imageRegistry: imageRepository } = files.topology.cluster;
   const ClusterConfiguration = {
     ...(imageRepository === undefined ? {} : { imageRepository }),
@@ -61,9 +60,7 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
   const settings = flattenKubeadmFields({ ClusterConfiguration }).map(
     ({ name, value }) => `${name}: ${value}`,
   );
-  const release = parseRelease(kubernetesVersion);
   const stated = [
-    ...(release ? [`kubernetesVersion: v${release.major}.${release.minor}.`] : []),
     ...[...podSubnets, ...serviceSubnets].flatMap((subnet) => parseCidr(subnet)?.text ?? []),
     `dnsDomain: ${dnsName(dnsDomain) ?? 'cluster.local'}`,
   ];
@@ -82,10 +79,9 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
       ...first.check,
       stepText(
         {
-          en: 'The cluster has the same settings as the design: Kubernetes {version}, pods in {pods}, services in {services}, DNS domain {domain}. If not, correct the design and plan again, because new masters use these settings.',
+          en: 'The cluster has the same settings as the design: pods in {pods}, services in {services}, DNS domain {domain}. If not, correct the design and plan again, because new masters use these settings.',
         },
         {
-          version: kubernetesVersion,
           pods: podSubnets,
           services: serviceSubnets,
           domain: dnsDomain,

@@ -61,7 +61,7 @@ it('begins no plan with an outdated design, a lost host that runs, or a foreign 
       expect(expectExitStatus(3, start(addWorker))).toContain('belong to another cluster');
       hosts.forget('worker-2/etc/quorate');
 
-      // The host responds only after the plan has begun.
+      // The host is off at the first attempt.
       hosts.happen('worker-2/off');
       expectExitStatus(1, start(addWorker));
       hosts.forget('worker-2/off');

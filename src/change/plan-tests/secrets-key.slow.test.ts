@@ -45,15 +45,15 @@ it('saves each key that setup.sh finds once, and prints none', () => {
 });
 
 it.each([
-  ['etc/kubernetes/manifests/kube-apiserver.yaml', '# - --encryption-provider-config=/etc/a\n'],
-  [encryptionFile.slice(1), ''],
-])('stops a plan in step 1 if a master’s %s lacks the encryption', (file, content) => {
+  ['etc/kubernetes/manifests/kube-apiserver.yaml', (text = '') => text.replace('- --', '# $&')],
+  [encryptionFile.slice(1), () => ''],
+])('stops a plan in step 1 if a master’s %s lacks the encryption', (file, edit) => {
   const hosts = installedHosts(design());
   const plan = checkedPlan(design(), design({ auditLog: true }));
   hosts.unpack('plan', planBundle(plan, { from: 'a', to: 'b' }, 'en'));
   const change = (words = '') => hosts.run(`sh plan/change.sh ${words}`, { input: 'yes\n' });
   expectExitStatus(0, change('--to 1'));
-  hosts.happen(`master-2/${file}`, content);
+  hosts.happen(`master-2/${file}`, edit(hosts.read(`master-2/${file}`)));
   const state = () => hosts.filesOn('master-2').filter((each) => !each.includes('/etc/quorate/'));
   const before = state();
   const said = expectExitStatus(1, change());

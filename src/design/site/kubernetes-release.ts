@@ -1,5 +1,6 @@
 import { message, type Message } from '../model/message.ts';
-import type { Cluster } from '../model/topology.ts';
+import { isOlder, parseRelease, releaseText } from '../model/releases/release.ts';
+import type { Cluster, Topology } from '../model/topology.ts';
 
 export interface KubernetesRelease {
   readonly minor: number;
@@ -26,4 +27,19 @@ export function kubernetesRelease({
     );
   }
   return { minor, tag, notes };
+}
+
+/**
+ * The version tags that the masters of an existing cluster may run: first the cluster's, then those
+ * that single masters have in the design.
+ * @param mayBeNewer whether to include masters that are ahead of the cluster. kubeadm would
+ * downgrade those when it applies the cluster's settings.
+ */
+export function masterVersionTags({ cluster, components }: Topology, mayBeNewer = false): string[] {
+  const { tag } = kubernetesRelease(cluster);
+  const own = components.flatMap((each) => {
+    const release = each.kind === 'control-plane' ? parseRelease(each.version ?? '') : undefined;
+    return release && (mayBeNewer || isOlder(release, tag)) ? `v${releaseText(release)}` : [];
+  });
+  return [...new Set([tag, ...own])];
 }

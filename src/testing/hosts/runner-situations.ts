@@ -3,6 +3,7 @@ import path from 'node:path';
 import { stepScriptFiles, type StepScript } from '../../bundle/runner/step-script.ts';
 import { byHand, stepCommands, type Step } from '../../bundle/shell/step.ts';
 import { verbatim } from '../../design/model/message.ts';
+import { kubernetesRelease } from '../../design/site/kubernetes-release.ts';
 import { expectExitStatus, shopDesign, type SimulatedHosts } from './simulated-cluster.ts';
 
 /** A state of the hosts and of the bundle, in which `stops.slow.test.ts` starts a script. */
@@ -26,6 +27,13 @@ const withHostFile = (file: string, content?: string): RunnerSituation => ({
 });
 const withoutHostFiles = (...files: string[]): RunnerSituation => ({
   arrange: (hosts) => files.map(hosts.forget),
+});
+
+const withApiServerImage = (image: string, ...masters: string[]): RunnerSituation => ({
+  arrange: (hosts) =>
+    masters.map((name) =>
+      hosts.happen(`${name}/etc/kubernetes/manifests/kube-apiserver.yaml`, `  image: ${image}\n`),
+    ),
 });
 
 function editScript({ folder }: SimulatedHosts, name: string, edit: (text: string) => string) {
@@ -81,7 +89,9 @@ export const setupSituations: Readonly<Record<string, RunnerSituation>> = {
   'unreadable journal': injectInRemoteCalls('case $* in *journal*) exit 255 ;; esac'),
   'plan under way': withHostFile('master-2/etc/quorate/progress', '7 2 passed\n'),
   'no record': withoutHostFiles('master-1/etc/quorate/settings', 'master-2/etc/quorate/settings'),
-  'other version': withHostFile('master-2/etc/release', 'v1.20.0\n'),
+  'other version': withApiServerImage('kube-apiserver:v1.20.0', 'master-1', 'master-2'),
+  'mixed versions': withApiServerImage('kube-apiserver:v1.20.0', 'master-2'),
+  'unknown version': withApiServerImage('kube-apiserver@sha256:1234', 'master-2'),
   'other endpoint': withHostFile(
     'master-2/etc/kubernetes/kubeadm/init.yaml',
     'controlPlaneEndpoint: other:6443\n',
@@ -142,6 +152,7 @@ interface SmallPlan {
   readonly asks?: true;
   readonly noReturn?: true;
   readonly variables?: StepScript['variables'];
+  readonly declarations?: StepScript['declarations'];
   readonly errors?: StepScript['errors'];
   /** If set, `change.sh` is first run once with these options, such as `--to 2`. */
   readonly ran?: string;
@@ -165,6 +176,7 @@ function withChangeScript(plan: SmallPlan, later: RunnerSituation = {}): RunnerS
     header: 'test',
     language: 'en',
     errors: plan.errors ?? [],
+    declarations: plan.declarations ?? [],
     variables: {
       cluster: 'shop',
       masters: '10.0.0.21 10.0.0.22',
@@ -177,7 +189,13 @@ function withChangeScript(plan: SmallPlan, later: RunnerSituation = {}): RunnerS
       number: at + 1,
       step: { title: verbatim('A step'), run: [], check: [], undo: [], ...part },
       confirm: plan.asks && verbatim('The API stops.'),
-      settings: { keepers: masters, ...(plan.noReturn && { no_return: 'yes' }) },
+      settings: {
+        keepers: masters,
+        logins: `${masters},worker-1`,
+        undo_logins: 'worker-1',
+        versions: kubernetesRelease(shopDesign(2, 1).cluster).tag,
+        ...(plan.noReturn && { no_return: 'yes' }),
+      },
     })),
     procedures: {},
   });
@@ -221,8 +239,17 @@ export const changeSituations: Readonly<Record<string, RunnerSituation>> = {
   'other start': withChangeScript({}, otherRecord),
   'lost host runs': withChangeScript({ variables: { lost_hosts: 'worker-1' } }),
   'new host is in use': withChangeScript(
-    { variables: { new_hosts: 'worker-1' } },
+    { declarations: ['learn worker-1 new'] },
     withHostFile('worker-1/etc/quorate/cluster', 'other\n'),
+  ),
+  'silent host': withChangeScript({ ran: '--to 2' }, withHostFile('worker-1/off')),
+  'other host name': withChangeScript(
+    { ran: '--to 2' },
+    { arrange: (hosts) => [hosts.wipe('worker-1'), hosts.happen('worker-1/hostname', 'db-1\n')] },
+  ),
+  'other version': withChangeScript(
+    { ran: '--to 2' },
+    withApiServerImage('kube-apiserver:v1.20.0', 'master-1', 'master-2'),
   ),
   'setup.sh followed': withChangeScript({ ran: '' }, otherRecord),
   'other plan followed': withChangeScript(

@@ -21,7 +21,8 @@ count_members() {
     done
 }
 has_quorum() { count_members && [ $((2 * up)) -gt "$voters" ]; }
-key=etc/kubernetes/pki/encryption.yaml
+key=etc/kubernetes/pki/encryption.yaml api_manifest=etc/kubernetes/manifests/kube-apiserver.yaml
+api_version() { sed -n 's/.*kube-apiserver://p' "$here/$api_manifest"; }
 etcd_manifest='--data-dir=/var/lib/etcd
 path: /var/lib/etcd'
 start_member() { { [ "$1" != stacked ] || put etc/kubernetes/manifests/etcd.yaml "$etcd_manifest"; } && note "$1" && put var/lib/etcd/member/db && { ! has "$1" || : >"$cluster/member.$host"; }; }
@@ -35,9 +36,10 @@ run_kubeadm() {
     read -r authority <"$cluster/api"
     put etc/kubernetes/pki/ca.crt "BEGIN $authority" && put etc/kubernetes/kubelet.conf && put "var/log/kubeadm-$1.log"
     [ "$2" != master ] || { put etc/kubernetes/admin.conf 'kind: Config' && { any member || start_member stacked; }; }
+    [ "$2" != master ] || put "$api_manifest" "    image: registry.k8s.io/kube-apiserver:$(cat "$here/etc/release")"
     if [ "$2" = master ] && any "$key"; then
         has "$key" || cp "$file" "$here/$key"
-        put etc/kubernetes/manifests/kube-apiserver.yaml "    - --encryption-provider-config=$here/$key"
+        echo "    - --encryption-provider-config=$here/$key" >>"$here/$api_manifest"
     fi
     if has fails; then rm "$here/fails"; no 'kubeadm has failed'; fi
     put var/lib/kubelet/pki/kubelet-client-current.pem "subject=O = system:nodes, CN = system:node:$host"
@@ -97,7 +99,7 @@ case $self in
                 ! has node || harm 'new packages on a running node'
                 note packages && put etc/systemd/system/swap.target && put etc/release "$RELEASE"
                 ;;
-            *) echo ready ;;
+            *) if [ "${1:-} ${3:-}" = 'install kubeadm' ]; then echo "v$2" >"$here/new-kubeadm"; else echo ready; fi ;;
         esac
         ;;
     install.sh)
@@ -150,7 +152,13 @@ case $self in
                 rm -rf "$here/var/lib/kubelet" "$here/node" "$here/master" "$here/stacked" "$here/pod" "$here"/etc/kubernetes/*.conf "$here/etc/kubernetes/pki" "$here/etc/kubernetes/manifests"
                 case $* in *remove-etcd-member*) ;; *) rm -rf "$here/var/lib/etcd/member" ;; esac
                 ;;
-            upgrade*) ! has upgrade-fails || no 'the upgrade has failed' ;;
+            'init phase upload-config'*)
+                grep -qx "kubernetesVersion: $(api_version)" "$here/etc/kubernetes/kubeadm/init.yaml" || harm 'uploads a version that does not run'
+                ;;
+            upgrade*)
+                ! has upgrade-fails || no 'the upgrade has failed'
+                ! has new-kubeadm || ! has master || sed -i "s/kube-apiserver:.*/kube-apiserver:$(cat "$here/new-kubeadm")/" "$here/$api_manifest"
+                ;;
             'token list') [ ! -e "$cluster/token" ] || echo 'abcdef.0123456789abcdef 1h Join token of Quorate' ;;
             'token delete'*) [ "$host token" = "$LAZY $SKIPS" ] || rm "$cluster/token" ;;
         esac
@@ -229,6 +237,7 @@ case $self in
             *'-o /dev/null'*/readyz*) [ -e "$cluster/outside" ] && exit 35 || exit 7 ;;
             *-gfks*) [ -e "$cluster/other" ] && printf ok ;;
             */readyz*) is_answered && has node || no 'connection refused' ;;
+            *:*/version) echo "gitVersion: $(api_version)," ;;
             *) echo manifest ;;
         esac
         ;;

@@ -30,6 +30,7 @@ import { apiHostAndPort, waitForApiAt } from './api-responds.ts';
 import { vipHolderHosts } from './endpoint-programs.ts';
 import { installScriptCall } from '../../host-changes/install-items.ts';
 import { changesOnHosts } from '../../output/step-changes.ts';
+import { verifyLateHost } from '../nodes/forget-key.ts';
 import { planInstallation } from '../files/install-files.ts';
 
 const texts = localizedTexts({
@@ -104,6 +105,7 @@ function addSecondAddress(draft: PlanDraft, at: SiteHost, address: string, files
     hosts: [at.host.id],
     run: [
       byHand(texts.add, data, stepCommands(hasBoth)),
+      verifyLateHost(at),
       stepText(texts.compare, data),
       commandsWithOutput(...installScriptCall(at, draft.folderOf(files), '--dry-run')),
     ],
