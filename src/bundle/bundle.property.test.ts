@@ -109,7 +109,7 @@ const nginxWords = new Set(
 const keepalivedWords = new RegExp(
   `^(?:${[
     String.raw`global_defs \{|router_id [a-z0-9.-]+|enable_script_security|script_user root`,
-    String.raw`vrrp_version [23]|vrrp_check_unicast_src|vrrp_garp_master_\w+ 5`,
+    String.raw`vrrp_check_unicast_src|vrrp_garp_master_\w+ 5`,
     String.raw`vrrp_script chk_lb(?:-\d)? \{|script "/usr/bin/sh /etc/keepalived/chk_lb(?:-\d)?\.sh"`,
     String.raw`(?:interval|timeout|rise|fall) \d+|weight -?\d+|user [a-z_][a-z0-9_-]*|init_fail`,
     String.raw`vrrp_instance [A-Za-z][\w-]* \{|state (?:BACKUP|MASTER)|nopreempt`,

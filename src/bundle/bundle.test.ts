@@ -111,7 +111,7 @@ describe('firewall', () => {
   it('allows VRRP only between members of the VIP', () => {
     const rules = file('hosts/lb-1/etc/nftables.d/k8s-ha-lb.nft');
     expect(rules).toContain('elements = { 10.0.0.14, 10.0.0.15 }');
-    expect(rules).toContain('meta l4proto 112 drop');
+    expect(rules).toContain('iifname "eth0" meta nfproto ipv4 meta l4proto 112 @th,8,8 51 drop');
   });
 
   it('allows only masters to reach stacked etcd, and keeps the API open', () => {

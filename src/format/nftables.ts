@@ -17,9 +17,12 @@ export interface NftSet {
   readonly comment?: string;
 }
 
-/** A rule, as words that `nft` reads. A nested array is an anonymous set `{ a, b }`. */
+/** An array is an anonymous set `{ a, b }`. A `name` is quoted, because it could be a keyword. */
+type NftWord = string | number | readonly (string | number)[] | { readonly name: string };
+
+/** A rule, as words that `nft` reads. */
 export interface NftRule {
-  readonly words: readonly (string | number | readonly (string | number)[])[];
+  readonly words: readonly NftWord[];
   /**
    * The rule's comment, which the kernel stores and `nft list` shows. At most 128 bytes are kept.
    */
@@ -57,6 +60,7 @@ const FORMAT = 'nftables';
 const NAME = /^[A-Za-z][A-Za-z0-9_]*$/;
 const WORD = /^(?:[@!]?[A-Za-z0-9][A-Za-z0-9_.:/,-]*|[!=<>]=|[<>])$/;
 const ELEMENT = /^[A-Za-z0-9:][A-Za-z0-9.:/-]*$/;
+const QUOTED = /^[\w.-]+$/;
 const COMMENT_BYTES = 128;
 
 /**
@@ -101,13 +105,16 @@ function printChain(chain: NftChain, lines: string[]): void {
     lines.push(`    type filter hook ${hook} priority ${level}; policy ${policy};`);
   }
   for (const rule of chain.rules) {
-    const words = rule.words.map((word) =>
-      typeof word === 'object' ? printSetElements(word) : requirePlainWord(word, WORD),
-    );
+    const words = rule.words.map((word) => printWord(word));
     if (rule.comment !== undefined) words.push('comment', nftComment(rule.comment));
     lines.push(`    ${words.join(' ')}`);
   }
   lines.push('  }');
+}
+
+function printWord(word: NftWord): string {
+  if (typeof word !== 'object') return requirePlainWord(word, WORD);
+  return 'name' in word ? `"${requirePlainWord(word.name, QUOTED)}"` : printSetElements(word);
 }
 
 function printSetElements(values: readonly (string | number)[]): string {

@@ -32,7 +32,7 @@ const texts = localizedTexts({
   others:
     '**If you have your own sections for {programs}, add them to the files in {folders} after each export, before you copy.**',
   ownVip:
-    'The exported file sets the default VRRP version, so state today’s version in your own `vrrp_instance`. Usually that is `version 2`. If it has the API’s `virtual_router_id`, change the API’s in the design. Otherwise two hosts can hold your VIP while you restart them.',
+    'If your own `vrrp_instance` has the same interface and `virtual_router_id` as the API’s VIP, change the router ID in the design.',
   newHost:
     'A new load balancer lacks your file in `conf.d`, so set it up before clients can reach that host.',
   containerdTitle: 'Customise containerd',

@@ -28,6 +28,7 @@ export const interfaceFunction = defineFunction('fill_in_interface PATH...', [
   'for path; do',
   '    mkdir -p "$filled${path%/*}"',
   `    sed -e "s/^\\( *interface\\) ${exampleInterface}\\$/\\1 $interface/" -e "s/ dev ${exampleInterface}/ dev $interface/" \\`,
+  `        -e "/^ *iifname /s/${exampleInterface}/$interface/" \\`,
   `        -e "/name: vip_interface\\$/{n;s/value: .*/value: '$interface'/;}" \\`,
   `        -e ${sh(`s/${interfaceComments.open}/${interfaceComments.found}/`)} ".$path" >"$filled$path"`,
   'done',

@@ -68,7 +68,7 @@ describe('keepalived with settings', () => {
     });
     const lines = linesOf(document, keepalivedPath('lb-1'));
     expect(lines).toEqual(
-      expect.arrayContaining(['vrrp_version 2', 'strict_mode on', 'advert_int 1']),
+      expect.arrayContaining(['version 2', 'strict_mode on', 'advert_int 1']),
     );
     expect(lines.some((line) => /auth|preempt_delay|accept/.test(line))).toBe(false);
     const notes = [...notesOf(document), ...problemTexts(document)].join(' ');
@@ -77,16 +77,16 @@ describe('keepalived with settings', () => {
     }
   });
 
-  it('sets the version for a VIP that differs from the others', () => {
+  it('sets the version of each VIP, and no default for other instances', () => {
     const document = topology()
       .loadBalancers(2)
       .vip('10.0.0.100', { vrrpVersion: 2, strict: true })
       .vip('10.0.0.101', { strict: true })
       .build();
     const lines = linesOf(document, keepalivedPath('lb-1'));
-    expect(lines).toContain('vrrp_version 3');
-    expect(lines.filter((line) => /^(?:version|accept)/.test(line))).toEqual([
+    expect(lines.filter((line) => /version|^accept/.test(line))).toEqual([
       'version 2',
+      'version 3',
       'accept',
     ]);
   });

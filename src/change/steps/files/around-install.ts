@@ -141,14 +141,13 @@ const sharedSettingPattern = /^\s*(virtual_router_id \S+|advert_int \S+|version 
  * its peers.
  */
 function sharedVrrpSettings(files: FileTexts): ReadonlyMap<string, string> {
-  const [globals = '', ...instances] = (files[keepalivedConfPath] ?? '').split(/^vrrp_instance /m);
-  const version = /vrrp_version \d/.exec(globals)?.[0];
+  const [, ...instances] = (files[keepalivedConfPath] ?? '').split(/^vrrp_instance /m);
   return new Map(
     instances.map((text) => {
       const lines = withoutComments(text);
       const address = /virtual_ipaddress \{\s*([^\s/]+)/.exec(lines.join('\n'))?.[1] ?? '';
       const terms = lines.flatMap((line) => sharedSettingPattern.exec(line)?.[1] ?? []);
-      return [address, [version, hasVrrpPassword(files), ...terms].join()];
+      return [address, [hasVrrpPassword(files), ...terms].join()];
     }),
   );
 }
