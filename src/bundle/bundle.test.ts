@@ -114,6 +114,17 @@ describe('firewall', () => {
     expect(rules).toContain('iifname "eth0" meta nfproto ipv4 meta l4proto 112 @th,8,8 51 drop');
   });
 
+  it('opens the kubelet port to a host outside the subnets only if it has a role', () => {
+    const design = topology().stacked(3).workers(1).build();
+    const worker = design.hosts.at(-1)!;
+    worker.addresses = ['172.30.0.8'];
+    design.hosts.push({ ...worker, id: 'spare', name: 'spare', addresses: ['172.30.0.9'] });
+    design.network.hostSubnets.push({ cidr: '10.0.0.0/24', stretched: false });
+    const { files } = buildBundle(design, { language: 'en' });
+    const rules = files.find(({ path }) => path.endsWith('k8s-ha-master.nft'))?.content;
+    expect(rules?.match(/172\.30\.[\d./]+/g)).toEqual(['172.30.0.8/32']);
+  });
+
   it('allows only masters to reach stacked etcd, and keeps the API open', () => {
     const rules = file('hosts/master-1/etc/nftables.d/k8s-ha-master.nft');
     expect(rules).toContain('elements = { 10.0.0.11, 10.0.0.12, 10.0.0.13 }');
