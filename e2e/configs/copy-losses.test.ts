@@ -19,6 +19,8 @@ const keepalived = '/etc/keepalived/keepalived.conf';
 const k3s = '/etc/rancher/k3s/config.yaml';
 const containerd = '/etc/containerd/config.toml';
 const ingress = 'frontend api\n bind *:6443\nfrontend ingress\n bind *:80,[::]:443 ssl # web\n';
+const otherCluster =
+  'listen old\n bind *:6443\n server a 10.7.0.21:6443 check\n server b 10.7.0.22:6443 check\n';
 const copy = typedStep('sh tools/copy.sh');
 
 function write(file: string, text: string): void {
@@ -56,7 +58,7 @@ const cases = [
       [haproxy]:
         'listen other\n bind 10.0.0.81:6443\n bind ipv6@:::6443\nlisten stats\n bind :8404',
     },
-    '10.0.0.81:6443,8404',
+    '10.0.0.81:6443,8404,:::6443',
   ],
   [
     'a second VIP in an included file',
@@ -78,6 +80,23 @@ const cases = [
       '/etc/nginx/own/wiki': 'server { listen 8443 ssl; listen [::]:8443; }',
     },
     '8443',
+  ],
+  [
+    'the API of another cluster',
+    designs['stacked etcd'],
+    'lb-2',
+    { [haproxy]: otherCluster },
+    '10.7.0.21,10.7.0.22',
+  ],
+  [
+    'the API of another cluster behind NGINX',
+    withNginx,
+    'lb-2',
+    {
+      '/etc/nginx/nginx.conf':
+        'stream { upstream old { server 10.7.0.21:6443; } server { listen 6443; proxy_pass old; } }',
+    },
+    '10.7.0.21',
   ],
   [
     'keys of k3s',
@@ -115,7 +134,9 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
 
   it('asks nothing about a section that the new file has too', async () => {
     const { type, printed } = hostInUse(designs['stacked etcd'](), 'lb-1', { [haproxy]: ingress });
-    const add = typedStep(`printf 'listen web\\n bind :80\\n bind :443\\n' >>hosts/lb-1${haproxy}`);
+    const add = typedStep(
+      `printf 'listen web\\n bind :80\\n bind :::443\\n' >>hosts/lb-1${haproxy}`,
+    );
     expect((await type([add, copy])) || printed()).toBe(true);
   });
 
@@ -126,6 +147,39 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
     expect(await type([putBack, copy])).toBe(false);
     expect(printed()).toMatch(/hosts\/lb-2\S+ lacks the VIP 10\.0\.0\.100/);
     expect(wrongFiles()).toEqual(all);
+  });
+
+  it.each([
+    ['files', '', 'lb-2'],
+    ['keys', ' --keys', 'etcd-2'],
+  ])('sends no %s while a host has another name', async (_, option, name) => {
+    const design = designs['external etcd']();
+    const hosts = hostInUse(design, name, { '/hostname': 'Billing-DB.corp' });
+    const { type, printed, wrongFiles, root } = hosts;
+    const all = wrongFiles();
+    expect((await type([typedStep('sh pki/gen-certs.sh private')])) || printed()).toBe(true);
+    expect(await type([typedStep(`sh tools/copy.sh${option}`)])).toBe(false);
+    expect(printed()).toMatch(/-2 at 10\.0\.0\.\d+: this is billing-db\.corp.*set-hostname/);
+    expect(printed()).toContain(`sh tools/copy.sh${option} --drop ${name}:billing-db.corp\n`);
+    expect([wrongFiles(), existsSync(`${root}/hosts/etcd-1/etc/etcd`)]).toEqual([all, false]);
+    const confirmed = typedStep(`sh tools/copy.sh --drop ${name}:billing-db.corp`);
+    expect((await type([confirmed])) || printed()).toBe(true);
+    expect(wrongFiles()).toEqual([]);
+  });
+
+  it('stops while a master runs another Kubernetes version than the design has', async () => {
+    const design = designOf(behindPair(), { kubernetesVersion: '1.36.4' });
+    const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+    const running = (tag: string) => `    image: registry.k8s.io/kube-apiserver:${tag}\n`;
+    const hosts = hostInUse(design, 'master-2', { [manifest]: running('v1.36.41') });
+    const { type, printed, wrongFiles, fileOn } = hosts;
+    const all = wrongFiles();
+    expect(await type([copy])).toBe(false);
+    expect(printed()).toMatch(/master-2: .*v1\.36\.41.*v1\.36\.4\n.*kubernetesVersion=1\.36\.41,/);
+    expect(wrongFiles()).toEqual(all);
+    expect((await type([typedStep('sh tools/copy.sh --drop v1.36.41')])) || printed()).toBe(true);
+    write(fileOn(manifest), running('v1.36.4'));
+    expect((await type([copy])) || printed()).toBe(true);
   });
 
   it('copies to no host while one cannot be checked', async () => {
@@ -263,6 +317,15 @@ describeWith(['namespaces', 'ansible-inventory'], 'Ansible on a host in use', ()
     expect(wrongFiles()).toEqual(all);
     expect((await type([playbookStep(root, '-l lb-2 -e drop=443,80')])) || printed()).toBe(true);
     expect(wrongFiles().join()).not.toContain('lb-2');
+  });
+
+  it('changes no host while one has another name', async () => {
+    const hosts = hostInUse(designs['stacked etcd'](), 'lb-2', { '/hostname': 'billing-db' });
+    const { type, printed, wrongFiles, root } = hosts;
+    const all = wrongFiles();
+    expect(await type([playbookStep(root, '-l lb-1,lb-2')])).toBe(false);
+    expect(printed()).toContain('Wrong host: this is billing-db');
+    expect(wrongFiles()).toEqual(all);
   });
 });
 

@@ -1,9 +1,19 @@
 /** The part of `tools/copy.sh` that checks a host before any file is replaced. */
 import { isRunningCluster } from '../../design/model/provenance/running-cluster.ts';
-import type { Topology } from '../../design/model/topology.ts';
+import type { Cluster, Topology } from '../../design/model/topology.ts';
+import { isPlainKubeadm } from '../../design/model/control-plane/installer.ts';
 import { auditPolicyFile } from '../../design/site/api-server-settings.ts';
-import { assignment, defineFunction, hereDocument, sh, shellComments } from '../../format/shell.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import {
+  assignment,
+  command,
+  defineFunction,
+  hereDocument,
+  sh,
+  shellComments,
+} from '../../format/shell.ts';
 import { joinFileLines } from '../../format/text.ts';
+import { hostNeeds } from '../checks/host-requirements.ts';
 import {
   hasRunOnHost,
   kubeVipManifestPath,
@@ -11,6 +21,7 @@ import {
 } from '../distribution-configs/rancher.ts';
 import { etcdEnvPath, etcdUnitPath } from '../etcd/etcd.ts';
 import type { BundleFile } from '../exporter.ts';
+import { nodeVersionTag } from '../kubernetes/versions.ts';
 import { keepalivedConfPath } from '../load-balancer/keepalived.ts';
 import { hasAuditPolicy } from '../shell/audit-policy.ts';
 import { canLoseSomething, lossFunctions } from '../install-script/losses.ts';
@@ -28,16 +39,45 @@ const leaveOwnEtcd = [
   '        echo "Leaves $1 alone, because this host has its own etcd. To change a member, use quorate plan."',
 ];
 
+/** Ends the check on a host with another name, unless the operator has confirmed `HOST:NAME`. */
+const requireName = [
+  ...defineFunction('wrong', [
+    `id=$host:$(echo "$name" | tr -cd 'a-z0-9._-')`,
+    'case ,$drop, in *,"$id",*) return ;; esac',
+    'echo "Wrong host: $1"',
+    'echo "Losses: $id"',
+    'exit 0',
+  ]),
+  ...hostNeeds.name,
+];
+
+/** The kubeadm config of an outdated design would downgrade the cluster when it is next used. */
+const checkVersion = defineFunction('check_version TAG', [
+  String.raw`running=$(sed -n 's/^ *image: .*kube-apiserver:\(v[0-9.]*[0-9]\).*/\1/p' /etc/kubernetes/manifests/kube-apiserver.yaml 2>/dev/null) || return 0`,
+  'case ,$1,$drop, in *,"${running:-$1}",*) return ;; esac',
+  'echo "This master runs Kubernetes $running, but would get the kubeadm config for $1"',
+  'echo "  If the design is outdated, run quorate edit DESIGN --set cluster.kubernetesVersion=${running#v}, and export again. To upgrade the cluster, use quorate plan."',
+  'losses=$losses${losses:+,}$running',
+]);
+
+const versionCheckLines = (cluster: Cluster, { name, controlPlane }: SiteHost): string[] =>
+  controlPlane === undefined || !isPlainKubeadm(cluster)
+    ? []
+    : [
+        `    [ "$1" != ${sh(name)} ] || ${command('echo', 'check_version', nodeVersionTag(cluster, controlPlane.version))}`,
+      ];
+
 /**
  * Defines `print_check HOST`, which prints a script for that host. The script changes nothing. It
  * prints “Leaves PATH alone” for each file that is not to be copied, and each loss of the others.
  * Its last line is “Losses: LIST” if there is one. “Left over: PATH” names a manifest of an earlier
- * export, which a server would apply.
- * @param filesByHost the files of each host by their path, by the host's name
+ * export, which a server would apply. `print_name_check HOST` prints only its first part, which says
+ * “Wrong host: …” on a host with another name.
+ * @param filesByHost the files of each host by their path
  */
 export function printCheckFunction(
   topology: Topology,
-  filesByHost: ReadonlyMap<string, ReadonlyMap<string, BundleFile>>,
+  filesByHost: ReadonlyMap<SiteHost, ReadonlyMap<string, BundleFile>>,
 ): string[] {
   const paths = [...new Set([...filesByHost.values()].flatMap((files) => [...files.keys()]))];
   const { installer } = topology.cluster;
@@ -49,8 +89,8 @@ export function printCheckFunction(
   const mayStay = [auditPolicyFile, ...ofNodes, ...(ofEtcd ? [etcdEnvPath, etcdUnitPath] : [])];
   const checked = paths.filter((path) => canLoseSomething(path) || mayStay.includes(path));
   const onHost = [
-    'set -eu',
     ...lossFunctions,
+    ...(isPlainKubeadm(topology.cluster) ? checkVersion : []),
     'new=$(mktemp)',
     `trap 'rm "$new"' EXIT`,
     ...(isRunning ? [`is_own() { [ -e "$1" ] && ! ${isExported('"$1"')}; }`] : []),
@@ -79,13 +119,19 @@ export function printCheckFunction(
   ];
   return [
     assignment('checked', checked.join(' ')),
+    'print_name_check() {',
+    `    echo "set -eu; host=$1 drop=$drop"`,
+    hereDocument('    cat', joinFileLines(requireName)),
+    '}',
     ...shellComments(
       'print_check HOST: prints a script that only reads the files of that host. A colon begins each line of a file, so that no line can end the file.',
     ),
     'print_check() {',
-    ...[...filesByHost].flatMap(([name, files]) => requireVips(name, files)),
+    ...[...filesByHost].flatMap(([{ name }, files]) => requireVips(name, files)),
+    '    print_name_check "$1"',
     hereDocument('    cat', joinFileLines(onHost)),
     '    echo "drop=$drop"',
+    ...[...filesByHost.keys()].flatMap((at) => versionCheckLines(topology.cluster, at)),
     '    for file in $checked; do',
     '        [ -f "hosts/$1$file" ] || continue',
     `        echo "check_file $file <<'END'"`,
@@ -123,20 +169,33 @@ const refuseLeftovers = defineFunction('refuse_leftovers HOST...', [
   `die 'Nothing was copied, because these files are from Quorate, but not from this export. Delete them. If you want to copy one, remove its line "Made by Quorate".'`,
 ]);
 
-/** Checks all hosts in `$chosen`, and stops the script if one would lose something. */
+/** Checks all hosts in `$chosen`, and stops the script if one has another name or would lose something. */
 export const checkChosenHosts = (scriptPath: string): string[] => [
   '# shellcheck disable=SC2086',
-  'refuse_leftovers $chosen',
+  '[ "$kind" = keys ] || refuse_leftovers $chosen',
   'for host in $chosen; do',
-  '    tar -cf - "hosts/$host" >"$archive" || die "Nothing was copied, because hosts/$host cannot be read."',
-  '    print_check "$host" >"$archive"',
+  '    if [ "$kind" = keys ]; then',
+  '        print_name_check "$host" >"$archive"',
+  '    else',
+  '        tar -cf - "hosts/$host" >"$archive" || die "Nothing was copied, because hosts/$host cannot be read."',
+  '        print_check "$host" >"$archive"',
+  '    fi',
   `    as_root "$host" sh 'Nothing was copied, because this host cannot be checked:' <"$archive" >"$work/$host"`,
-  '    grep " would " "$work/$host" | sed "s/^/$host: /" >&2',
+  `    grep -E ' would |^  [A-Z]' "$work/$host" | sed "s/^/$host: /" >&2`,
+  '    sed -n "s/^Wrong host:/$host at $(address_of "$host"):/p" "$work/$host" >&2',
   'done',
+  `list_losses() { sed -n 's/^Losses: //p' | tr , '\\n' | sort -u | paste -sd , -; }`,
+  `again="sh ${scriptPath}"`,
+  '[ "$kind" != keys ] || again="$again --keys"',
+  `names=$(for host in $chosen; do ! grep -q '^Wrong host: ' "$work/$host" || cat "$work/$host"; done | list_losses)`,
+  'if [ -n "$names" ]; then',
+  '    echo "copy.sh: Nothing was copied, because these hosts have other names than in the design. If an address is wrong, correct it in the design, and export again." >&2',
+  '    die "Only if you have checked that they are the right hosts, and want to keep their names, run: $again --drop ${drop:+$drop,}$names${1:+ $*}"',
+  'fi',
   `! grep -q '^Left over: ' "$work"/* || die "Nothing was copied. Remove these files, and run the script again."`,
-  `losses=$(for host in $chosen; do sed -n 's/^Losses: //p' "$work/$host"; done | tr , '\\n' | sort -u | paste -sd , -)`,
+  'losses=$(cat "$work"/* | list_losses)',
   'if [ -n "$losses" ]; then',
   '    echo "copy.sh: Nothing was copied. To keep these, see the section on hosts in use in OPERATIONS.md." >&2',
-  `    die "If you want to lose them all, run: sh ${scriptPath} --drop \${drop:+$drop,}$losses\${1:+ $*}"`,
+  '    die "If you want to lose them all, run: $again --drop ${drop:+$drop,}$losses${1:+ $*}"',
   'fi',
 ];

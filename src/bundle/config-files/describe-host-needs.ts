@@ -34,7 +34,7 @@ const texts = localizedTexts({
 
 /** The words for each need. A need has none if “Config files” does not have it, or names it elsewhere. */
 const wordsOfNeeds: Readonly<Record<keyof NeedsOfHost, Inline | undefined>> = {
-  // Only the install scripts compare the host name.
+  // It has its own sentence, because the copy checks it with every installer.
   name: undefined,
   // The step that starts the VIP checks its interface.
   interface: undefined,

@@ -15,7 +15,7 @@ import type { NumberOf } from './placed-steps.ts';
 const texts = localizedTexts({
   title: 'Hosts that are already in use',
   intro:
-    'Step {copy} replaces whole files. It copies nothing while a host would lose a port or a VIP, or while a key of containerd, k3s or RKE2 would change. First keep what you need, as described below. If the script then names only what you want to lose, such as a VIP that has moved, repeat the command with the option `--drop` that it prints.',
+    'Step {copy} replaces whole files. It copies nothing while a host would lose a port, a backend server, a VIP or a route, or while a key of containerd, k3s or RKE2 would change. First keep what you need, as described below. If the script then names only what you want to lose, such as a VIP that has moved, repeat the command with the option `--drop` that it prints.',
   keysTitle: 'Keep your own keys',
   keys: 'Move your own keys from `config.yaml` to a file in {folder} on that host. The copy leaves that folder alone, and its values win. To add to a list and not replace it, end the key with `+`, as in `tls-san+`.',
   sectionsTitle: 'Keep your own sections of a load balancer',

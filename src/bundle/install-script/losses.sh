@@ -1,85 +1,65 @@
 #!/bin/sh
-# These functions find what a host would lose if a config were replaced: a port, a VIP, or a key of
-# containerd, k3s or RKE2. $drop names the losses that the operator accepts, with commas between them.
+# These functions find what a host would lose if a config were replaced. $drop names the losses that the
+# operator accepts, with commas between them.
 drop='' losses=''
-# is_stock FILE: whether the file is still as its package installed it.
-is_stock() (
-    file=$(readlink -f "$1")
-    dpkg-query -W -f '${Conffiles}\n' 2>/dev/null | grep -qF " $file $(md5sum <"$file" | cut -c 1-32)" ||
-        { rpm -qf "$file" >/dev/null 2>&1 && ! rpm -Vf --nodeps --noscripts "$file" | grep -q "^..5.* $file$"; }
-)
-# statements_of FILE FOLDER DEPTH: prints each statement of a config and its includes on one line.
-# A stock file serves nothing of the operator's, so only its includes count.
-statements_of() (
-    is_own=yes
-    if is_stock "$1"; then is_own=no; fi
-    tr -d "\\r\"'" <"$1" | sed 's/[$]{\([^}]*\)}/\1/g' |
-        awk '{ sub(/#.*|^[ \t]*!.*/, ""); gsub(/[{}]/, "\n&\n"); gsub(/;/, "\n"); print }' |
-        while read -r word rest; do
-            if [ "$is_own" = yes ] && [ -n "$word" ]; then printf '%s %s\n' "$word" "$rest"; fi
-            if [ "${word#include}" = "$word" ] || [ "$3" -gt 4 ]; then continue; fi
-            cd "$2" || exit
-            for file in $rest; do
-                if [ -f "$file" ]; then statements_of "$file" "$2" $(($3 + 1)); fi
-            done
-        done
-)
-# ports_after WORD: a port keeps its address, because another address can serve something else on it.
-ports_after() {
-    awk -v word="$1" '$1 == word {
-        for (at = split($2, binds, ","); at > 0; at--) {
-            bind = binds[at]
-            sub(/.*@/, "", bind)
-            gsub(/\[|\]/, "", bind)
-            if (bind ~ /^(\*|0\.0\.0\.0|::)?:[^:]*$/) sub(/.*:/, "", bind)
-            print "port=" bind
-        }
-    }'
+# compare_provided: reads what the new file provides, an empty line, and what the old one provides.
+# It prints the kind of each loss, its name for $drop, and its description, but never a key's value,
+# which can be a secret.
+compare_provided() {
+    awk '
+        function lose(kind, id, text) { gsub(/ +/, "_", id); gsub(/[^A-Za-z0-9:.\/+_-]/, "", id); print kind, id, text }
+        # The servers behind a port that closes are part of that loss.
+        function is_reached(at) { for (at = 3; at <= NF; at++) if ($at in new) return 1; return NF < 3 }
+        { sub(/ +$/, "") }
+        NF == 0 { is_old = 1; next }
+        !is_old { stays[$0]; new[$1] = $2 " " $3; next }
+        { facts[++count] = $0; old[$1] }
+        $1 ~ /^server=/ { if ($1 in new) remains[$2]; else gone[$2]++ }
+        END {
+            for (key in new) if (key ~ /^server=/ && !(key in old)) added++
+            for (n = 1; n <= count; n++) {
+                $0 = facts[n]; kind = substr($1, 1, index($1, "=") - 1); name = substr($1, length(kind) + 2)
+                if (kind == "line") {
+                    lose(kind, substr($0, 6), "would possibly lose what this line sets, which the check cannot resolve: " substr($0, 6))
+                } else if (kind == "server") {
+                    if (($1 in new) || !is_reached()) continue
+                    if (!($2 in remains)) lose("backend", name, "would lose server " name)
+                    else if (gone[$2] > added) lose(kind, name, "would lose server " name)
+                } else if (kind == "vrrp") {
+                    if (($1 in new) && new[$1] ~ /inherited/ && new[$1] + 0 != $2)
+                        lose(kind, "vrrp:" name, "would change the VRRP version of " name " from " $2 " to " (new[$1] + 0))
+                } else if (kind == "key") {
+                    if (!($0 in stays)) lose(kind, name, "would change or lose key " name)
+                } else if (!($0 in stays)) {
+                    # A port that closes for both IP families is one loss.
+                    both = "port=" substr(name, 4)
+                    if (name ~ /^:::/ && (both in old) && !(both in new)) continue
+                    text = name; if (kind == "route") gsub(/_/, " ", text)
+                    lose(kind, name, "would lose " kind " " text)
+                }
+            }
+        }'
 }
-# toml_keys: prints each key with its value, without its table, because containerd 2 renames the tables.
-toml_keys() {
-    tr -d " \t\r\"'" | sed -n 's/#.*//; s/^\([^=[][^=]*\)=/key=\1 /p'
-}
-# provided_by PATH FILE: prints KIND=NAME for all that FILE provides as PATH, and a key's value too.
-provided_by() {
+advise_on() {
     case $1 in
-        */haproxy.cfg) statements_of "$2" "${1%/*}" 0 | ports_after bind ;;
-        */nginx.conf) statements_of "$2" "${1%/*}" 0 | ports_after listen ;;
-        */keepalived.conf)
-            statements_of "$2" "${1%/*}" 0 | awk '
-                $1 == "}" { inside = 0 }
-                inside && $1 ~ /[.:]/ && $1 !~ /^include/ { sub(/\/.*/, "", $1); print "VIP=" tolower($1) }
-                $1 ~ /^(virtual|static)_ipaddress/ { inside = 1 }
-                $1 == "virtual_server" { print "port=" $2 ":" $3 }'
-            ;;
-        */kube-vip.yaml)
-            tr -d "\\r\"'" <"$2" | awk '
-                is_next && $1 == "value:" { print "VIP=" tolower($2) }
-                /name:/ { is_next = $NF == "address" || $NF == "vip_address" }'
-            ;;
-        */config.yaml)
-            tr -d "\\r\"'[]" <"$2" | awk '
-                { sub(/(^|[ \t])#.*/, "") }
-                /^[^ \t:-][^:]*:/ { at = index($0, ":"); key = substr($0, 1, at - 1); $0 = substr($0, at + 1); values[key] = "" }
-                key != "" { sub(/^[ \t]*- /, ""); gsub(/,/, " "); for (at = 1; at <= NF; at++) values[key] = values[key] " " $at }
-                END { for (key in values) print "key=" key values[key] }'
-            ;;
-        */containerd/config.toml)
-            # Docker turns off the plugin that the kubelet needs, so that key must go.
-            is_stock "$2" || toml_keys <"$2" | grep -vxF -e 'key=disabled_plugins [cri]' -e "$(containerd config default 2>/dev/null | toml_keys)"
-            ;;
-    esac
+        backend) echo 'None of these servers is in the design, so this load balancer seems to serve another cluster, which would lose its API. Use another host in the design, or give the two clusters different ports and keep both.' ;;
+        server) echo 'The design has fewer masters than this load balancer. If these masters are still in the cluster, the design is outdated: add them, and export again.' ;;
+        vrrp) echo 'Hosts with different versions both take the VIP. Add the line "version N", with the current version, to your own vrrp_instance, in the new file or in the included one.' ;;
+        line) echo 'Check that the new file still sets these addresses and routes, and that your own instances have a "version" line. Or write the line without parameters, conditions and braces, and with a full path.' ;;
+        VIP | route | port) echo "If this $1 is still in use, check that the design is up to date and has the right host, or add your own section to the new file." ;;
+    esac | sed 's/^/  /'
 }
-# find_losses PATH FILE: prints what the host would lose with FILE as PATH, and adds it to $losses.
-# It never prints a key's value, which can be a secret.
+# find_losses PATH FILE [KIND]: prints what the host would lose with FILE as PATH, and adds it to $losses.
 find_losses() {
-    [ -f "$1" ] || return 0
+    [ -f "$1" ] && [ "$(cat "$1")" != "$(cat "$2")" ] || return 0
     # Without awk, the pipes below would find no loss.
     command -v awk >/dev/null || { echo "$1 cannot be checked, because awk is not installed" >&2; exit 1; }
-    for item in $(provided_by "$1" "$1" | grep -vxF -e "$(provided_by "$1" "$2")" | cut -d ' ' -f 1 | tr -cd 'A-Za-z0-9=:./+_\n-' | sort -u); do
-        case ,$drop, in *,"${item#*=}",*) continue ;; esac
-        case $item in key=*) verb='change or lose' ;; *) verb=lose ;; esac
-        echo "$1 would $verb ${item%%=*} ${item#*=}"
-        losses=$losses${losses:+,}${item#*=}
+    lost=$({ provided_by "$1" "$2" | grep . || :; echo; provided_by "$1" "$1"; } | compare_provided | LC_ALL=C sort -u |
+        awk -v drop=",$drop," -v only="${3:-}" '!index(drop, "," $2 ",") && (only == "" || $1 == only)')
+    [ -n "$lost" ] || return 0
+    for lost_kind in $(printf '%s\n' "$lost" | cut -d ' ' -f 1 | uniq); do
+        printf '%s\n' "$lost" | sed -n "s|^$lost_kind [^ ]* |$1 |p"
+        advise_on "$lost_kind"
     done
+    losses=$losses${losses:+,}$(printf '%s\n' "$lost" | awk '!seen[$2]++ { printf "%s%s", (NR > 1 ? "," : ""), $2 }')
 }

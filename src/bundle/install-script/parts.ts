@@ -46,8 +46,12 @@ const refuseLosses = defineFunction('refuse_losses PATH...', [
   `    if [ "$path" = ${containerdConfigPath} ] && { [ -e /etc/kubernetes/kubelet.conf ] || has_settings; }; then continue; fi`,
   '    find_losses "$path" ".$path" >&2',
   'done',
+  'stop_at_losses',
+]);
+
+const stopAtLosses = defineFunction('stop_at_losses', [
   '[ -n "$losses" ] || return 0',
-  'say "nothing was changed. To keep these, add them to the files in this folder, or see the manual on containerd and on load balancers that serve an ingress" >&2',
+  'say "nothing was changed on $host. To keep your own settings, add them to the files in this folder, or see the manual on containerd and on load balancers that serve an ingress" >&2',
   'die "if you want to lose them all, run this on $host: sh $PWD/install.sh --drop ${drop:+$drop,}$losses"',
 ]);
 
@@ -200,6 +204,7 @@ export const commonFunctions: readonly string[] = [
   ...checkHost,
   ...lossFunctions,
   ...refuseLosses,
+  ...stopAtLosses,
   ...checkNetwork,
   ...stage,
   ...endOfCheck,

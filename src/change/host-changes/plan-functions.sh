@@ -7,6 +7,7 @@ read_plan_options() {
     case $mode in
         --save-remarks) save_remarks; exit ;;
         --edits | --undo-edits | --undo) ;;
+        --drop) read_options "$@"; if [ "$dry_run" = yes ]; then mode=--dry-run; else mode=--install; fi ;;
         *) read_options "$@" ;;
     esac
 }
@@ -21,6 +22,11 @@ new() {
     case " $staged " in *" $1 "*) echo "$1.new" ;; *) echo "$1" ;; esac
 }
 
+# check_unused CONFIG [KIND]: a host that has the record of this step has passed, or was confirmed.
+check_unused() {
+    case $mode in --undo* | --check) return 0 ;; esac
+    is_newest || find_losses "$1" ".$1" "${2:-}" >&2
+}
 # A second attempt keeps the record of the first one.
 open_record() {
     if is_newest; then return; fi
