@@ -106,7 +106,7 @@ case $self in
         read -r folder <"$here/folder" || exit
         [ ! -d "$folder/etc/kubernetes/kubeadm" ] || has packages || no 'kubeadm is missing'
         case ${1:-} in
-            --dry-run | --save-remarks | --edits | --undo-edits) exit 0 ;;
+            --dry-run | --check-unused | --save-remarks | --edits | --undo-edits) exit 0 ;;
             --undo) exec rm -f "$here/etc/kubernetes/files" ;;
             '') mkdir -p "$here$(sed -n 's/^saved=//p' "$folder/install.sh")" ;;
         esac
