@@ -7,7 +7,7 @@ import { buildBundle } from '../../src/bundle/bundle.ts';
 import { planChange } from '../../src/change/make-plan.ts';
 import { planBundle } from '../../src/change/output/plan-bundle.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
-import { stackedDesign } from '../../src/testing/plans/planned.ts';
+import { planWithTexts, stackedDesign } from '../../src/testing/plans/planned.ts';
 import { describeWith, inNetns } from './tools.ts';
 
 const haproxy = '/etc/haproxy/haproxy.cfg';
@@ -72,13 +72,20 @@ describeWith(['namespaces', 'haproxy', 'keepalived', 'nft'], 'a plan', () => {
       third,
       'lb-3',
       { [haproxy]: config },
-      'for option in --edits --dry-run "" --undo; do attempt $steps $option; done',
+      'for option in --check-unused --dry-run "" --undo; do attempt $steps $option; done',
     );
     expect(results).toEqual(['1 untouched', '1 untouched', '1 untouched', '0 untouched']);
     expect(said).toMatch(/another cluster[^]*install\.sh --drop 10\.7\.0\.21,10\.7\.0\.22,10/);
   });
 
-  it('takes that load balancer after the confirmation, and can give it back', async () => {
+  it('checks a new load balancer before it asks for an edit, and changes nothing', async () => {
+    const [step] = planWithTexts(...third).steps('add-load-balancer');
+    expect(step?.run).toMatch(/--check-unused[^]*Bring it in line/);
+    const { results } = await onHost(third, 'lb-3', {}, 'attempt $steps --check-unused');
+    expect(results).toEqual(['0 untouched']);
+  });
+
+  it('takes a used load balancer after the confirmation, and can give it back', async () => {
     const { results, said } = await onHost(
       third,
       'lb-3',

@@ -55,7 +55,7 @@ const requireName = [
 const checkVersion = defineFunction('check_version TAG', [
   String.raw`running=$(sed -n 's/^ *image: .*kube-apiserver:\(v[0-9.]*[0-9]\).*/\1/p' /etc/kubernetes/manifests/kube-apiserver.yaml 2>/dev/null) || return 0`,
   'case ,$1,$drop, in *,"${running:-$1}",*) return ;; esac',
-  'echo "This master runs Kubernetes $running, but would get the kubeadm config for $1"',
+  'echo "This master runs Kubernetes $running, but would get the config files for $1"',
   'echo "  If the design is outdated, run quorate edit DESIGN --set cluster.kubernetesVersion=${running#v}, and export again. To upgrade the cluster, use quorate plan."',
   'losses=$losses${losses:+,}$running',
 ]);

@@ -10,7 +10,7 @@ import type { PlanDraft } from '../plan-draft.ts';
 import { reversedEditLines } from './config-edit.ts';
 import { askFirewallPeers, peerStatesFile } from './first-firewall.ts';
 import { hostChangeOf } from './host-change.ts';
-import type { PlannedHostChange } from './part-change.ts';
+import { isNewBalancerProgram, type PlannedHostChange } from './part-change.ts';
 import { balancerConfigPaths, isBalancerProgram } from './host-parts.ts';
 
 const texts = localizedTexts({
@@ -28,7 +28,7 @@ const texts = localizedTexts({
 export function installScriptCall(
   at: SiteHost,
   folder: string,
-  flag: '--check' | '--dry-run' | '--save-remarks' | '--edits' | '--undo-edits' | '--undo',
+  flag: `--${'check' | 'check-unused' | 'dry-run' | 'save-remarks' | 'edits' | 'undo-edits' | 'undo'}`,
 ): string[] {
   return [uploadToHost(at, `${folder}${at.folder}`), onHost(at, `./${at.name}/install.sh ${flag}`)];
 }
@@ -65,6 +65,10 @@ export function planHostChanges(
   return {
     changes: hosts.flatMap(({ host }) => known.get(host.id) ?? []).flatMap(namedChangesOf),
     edits: added.flatMap((change) => [
+      // First, so that nobody is asked to edit the config of another cluster.
+      ...(change.parts.some(isNewBalancerProgram)
+        ? [stepCommands(...installScriptCall(change.at, folder, '--check-unused'))]
+        : []),
       ...editTasks(change, folder, false),
       ...(change.parts.some(({ onlyWith }) => onlyWith === peerStatesFile(draft, design))
         ? askFirewallPeers(draft, design, change.at)

@@ -6,7 +6,7 @@ read_plan_options() {
     mode=${1:---install} order=${saved%/*}/order
     case $mode in
         --save-remarks) save_remarks; exit ;;
-        --edits | --undo-edits | --undo) ;;
+        --check-unused | --edits | --undo-edits | --undo) ;;
         --drop) read_options "$@"; if [ "$dry_run" = yes ]; then mode=--dry-run; else mode=--install; fi ;;
         *) read_options "$@" ;;
     esac
@@ -26,6 +26,10 @@ new() {
 check_unused() {
     case $mode in --undo* | --check) return 0 ;; esac
     is_newest || find_losses "$1" ".$1" "${2:-}" >&2
+}
+stop_if_in_use() {
+    stop_at_losses
+    [ "$mode" != --check-unused ] || exit 0
 }
 # A second attempt keeps the record of the first one.
 open_record() {
