@@ -55,6 +55,13 @@ const patterns: readonly Pattern[] = [
     text: /(?<=^(?!sftp:)[\w.%-]{1,200}:)(?!\$\w+@|\*+@)[^\s/<>{}]{1,200}(?=@[\w.-]{1,253}[:/])(?!@sha\d+:)/g,
   },
   {
+    // The signature in the query of a signed URL, which grants access by itself: `sig` (Azure),
+    // `temp_url_sig` (Swift), `sign` (Tencent), `Signature`, `X-Amz-Signature` and the like.
+    kind: 'token',
+    mark: 'sig(?:n|nature)?=',
+    text: /(?<=[?&](?:amp;)?(?:sign|(?:[\w-]{0,30}[-_])?sig(?:nature)?)=)[\w%+/=~-]{16,}/gi,
+  },
+  {
     // `password is Herbst2025`. Without a colon, only a word with both cases and a digit counts.
     kind: 'password',
     mark: 'passw|pw|kennwort',

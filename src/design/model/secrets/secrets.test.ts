@@ -1,3 +1,4 @@
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { templates } from '../templates/registry.ts';
 import { findSecrets, maskSecrets, quotedPathText, withoutSecrets } from './secrets.ts';
@@ -108,6 +109,31 @@ describe('maskSecrets', () => {
   });
 
   it.each([
+    'https://a.blob.core.windows.net/etcd?sv=2024-11-04&sig=@&sp=cw',
+    'https://a.s3.amazonaws.com/etcd?X-Amz-Expires=60&X-Amz-Signature=@',
+    'https://a.s3.amazonaws.com/etcd?Signature=@&Expires=60',
+    'https://storage.googleapis.com/a/etcd?x-goog-signature=@&x-goog-expires=60',
+    'https://a.oss-cn-hangzhou.aliyuncs.com/etcd?x-oss-signature-version=OSS4-HMAC-SHA256&x-oss-signature=@',
+    'https://a.cos.ap-beijing.myqcloud.com/etcd?q-sign-time=1700000000;1700003600&q-signature=@',
+    'https://a.cos.ap-beijing.myqcloud.com/etcd?sign=@',
+    'https://swift.example/v1/a/etcd?temp_url_sig=@&temp_url_expires=60',
+    'See [the snapshot](https://a.example/etcd?sv=1&amp;sig=@).',
+  ])('masks only the signature of %s', (url) => {
+    const masked = url.replace('@', '***');
+    fc.assert(
+      fc.property(fc.base64String({ minLength: 28, maxLength: 700 }), (signature) => {
+        for (const written of [signature, encodeURIComponent(signature)]) {
+          const backupTarget = url.replace('@', written);
+          expect(maskSecrets({ backupTarget })).toEqual({ backupTarget: masked });
+          expect(listSecrets({ backupTarget })).toEqual(['token backupTarget']);
+        }
+      }),
+    );
+    expect(findSecrets(masked)).toEqual([]);
+  });
+
+  it.each([
+    'https://a.example/?sig=${SAS_SIGNATURE_OF_BACKUP}&design=three-zones-with-witness',
     'Password: see the vault',
     'password rotation every 90 days, password in vault01.example.org, password policy-2025',
     '密码：见保险柜',
