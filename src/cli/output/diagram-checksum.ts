@@ -1,6 +1,6 @@
 /**
- * The checksum in the files of `render -o`. It proves that Quorate wrote a file and that nobody has
- * edited it since, and tells nothing about the design.
+ * The checksum in the files of `render -o` and in the pictures of marked blocks. It proves that
+ * Quorate wrote a file and that nobody has edited it since, and tells nothing about the design.
  */
 import { createHash } from 'node:crypto';
 import { isPng, withPngText } from '../../format/png-text.ts';

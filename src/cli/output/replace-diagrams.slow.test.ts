@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { withPngDensity } from '../../format/png-text.ts';
+import { withPngDensity, withPngText } from '../../format/png-text.ts';
+import { pictureFormats } from '../render/block-picture.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 import { readChecksum } from './diagram-checksum.ts';
 
@@ -107,6 +108,42 @@ describe('render --update', () => {
     changeDesign();
     await succeed('render --update p.md');
     expect(copies()).toEqual([before]);
+  });
+
+  describe.each(pictureFormats)('with a picture in %s', (type) => {
+    const file = `a.${type}`;
+    const annotated = (picture: Buffer): Buffer =>
+      type === 'png'
+        ? Buffer.from(withPngText(picture, 'Comment', 'mine'))
+        : Buffer.from(picture.toString().replace('</svg>', '<text>mine</text></svg>'));
+
+    beforeEach(async () => {
+      mark(`view=canvas picture=${type}`);
+      await succeed('render --update p.md');
+    });
+
+    it.each([
+      ['with', (picture: Buffer) => picture, 'You had edited'],
+      ['without', (picture: Buffer) => readChecksum(picture).rest, 'The earlier'],
+    ])('saves an edit of a file %s a checksum, once', async (_, asWritten, said) => {
+      const edited = annotated(asWritten(readFileSync(file)));
+      writeFileSync(file, edited);
+      changeDesign();
+      expect((await runCli('render --check p.md')).status).toBe(1);
+      expect([readFileSync(file), copies()]).toEqual([edited, []]);
+      expect(await succeed('render --update p.md')).toContain(`${said} ${file}`);
+      await succeed('edit a.yaml --apply more-masters');
+      expect(await succeed('render --update p.md')).toContain(`Wrote ${file}`);
+      expect(copies()).toEqual([edited]);
+    });
+
+    it('leaves a current file without a checksum alone', async () => {
+      const { rest } = readChecksum(readFileSync(file));
+      writeFileSync(file, rest);
+      expect(await succeed('render --check p.md')).toBe('');
+      await succeed('render --update p.md');
+      expect([readFileSync(file), copies()]).toEqual([rest, []]);
+    });
   });
 
   it('saves a page in which a block loses its design', async () => {

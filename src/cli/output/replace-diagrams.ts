@@ -39,19 +39,11 @@ export const replaceCsvTables: ReplaceRule = {
   refusal: { en: ' and {count|has|have} other columns' },
 };
 
-/**
- * The rule for the pictures of marked blocks, which `render --update` redraws in place. They have no
- * checksum, because it would make every merge of two changes conflict.
- */
+/** The rule for the pictures of marked blocks, which `render --update` redraws in place. */
 export const replaceBlockPictures: ReplaceRule = {
+  ...replaceDiagrams,
   decide: (existing, { content }) => (isOnlyDiagram(existing, content) ? 'replace' : 'refuse'),
-  refusal: replaceDiagrams.refusal,
   remedy: { en: 'Rename your {count|file|files}' },
-  stateOf({ content }, next) {
-    if (losesDesign(content, next.content)) return 'has-design';
-    if (readChecksum(content).state === 'edited') return 'edited';
-    return looksDrawnByQuorate(Buffer.from(content)) ? 'expendable' : 'unknown';
-  },
 };
 
 /** The rule for the pages of `render --update`. `losing` has those in which a block loses a design. */

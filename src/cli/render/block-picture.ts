@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import type { Message } from '../../design/model/message.ts';
 import { readPngTextChunk, withPngText } from '../../format/png-text.ts';
-import type { DocFile } from '../../picture/files/doc-format.ts';
 import type { DrawnJob } from '../../picture/files/drawn/prepare-picture-export.ts';
-import { readChecksum } from '../output/diagram-checksum.ts';
+import { readChecksum, withChecksum } from '../output/diagram-checksum.ts';
 import { renderPictureFile } from './canvas-view.ts';
 import { escapeNonAscii, svgMarkup } from '../../format/svg-element.ts';
 
@@ -16,7 +16,8 @@ export interface BlockPicture {
   readonly drawing: string;
   /** Whether the file is missing or shows something else. */
   readonly isOld: boolean;
-  readonly draw: () => Promise<DocFile>;
+  /** Returns the new file, with the checksum that later tells whether the user has edited it. */
+  readonly draw: () => Promise<{ content: string | Uint8Array; notes: readonly Message[] }>;
 }
 
 const keyword = 'Drawing';
@@ -38,11 +39,17 @@ export async function pictureFileStatus(
   if (format === 'svg') {
     const svg = await renderPictureFile('svg', job);
     const isOld = escapeNonAscii(readChecksum(existing).rest.toString()) !== svg.content;
-    return { path, drawing, isOld, draw: async () => svg };
+    return {
+      path,
+      drawing,
+      isOld,
+      draw: async () => ({ ...svg, content: withChecksum(svg.content, format) }),
+    };
   }
-  const draw = async (): Promise<DocFile> => {
+  const draw: BlockPicture['draw'] = async () => {
     const { content, notes } = await renderPictureFile('png', job);
-    return { content: withPngText(Buffer.from(content), keyword, drawing), notes };
+    const png = withPngText(Buffer.from(content), keyword, drawing);
+    return { content: withChecksum(png, format), notes };
   };
   return { path, drawing, isOld: readPngTextChunk(existing, keyword) !== drawing, draw };
 }
