@@ -36,11 +36,19 @@ describe('a file of quorate/v1', () => {
   it.each([
     [{}, 'r.lan/k8s', 'r.lan/k8s'],
     [{}, 'registry.k8s.io', undefined],
-    [{ imageRegistry: 'own.lan' }, 'r.lan/k8s', 'own.lan'],
+    [{ imageRegistry: 'own.lan' }, 'own.lan', 'own.lan'],
   ])('with %j and the imageRepository %s gets the registry %s', (own, imageRepository, wanted) => {
     const kubeadm = { ClusterConfiguration: { imageRepository } };
     const design = migrated({ cluster: { ...cluster, ...own, kubeadm } });
     expect([design.cluster.imageRegistry, design.cluster.kubeadm]).toEqual([wanted, undefined]);
+  });
+
+  it('keeps an imageRepository that another registry overrules', () => {
+    const both = {
+      imageRegistry: 'own.lan',
+      kubeadm: { ClusterConfiguration: { imageRepository: 'r.lan/k8s' } },
+    };
+    expect(migrated({ cluster: { ...cluster, ...both } }).cluster).toMatchObject(both);
   });
 
   it('keeps the emptied subnet of its template as an example, until a host has a real address', () => {

@@ -5,7 +5,10 @@ import {
 } from '../../model/control-plane/kubeadm-fields.ts';
 import { isRecord, type Fields } from '../../model/utils/is-record.ts';
 
-/** Moves kubeadm's `imageRepository` from `cluster.kubeadm` to `cluster.imageRegistry`, unless that is set. */
+/**
+ * Moves kubeadm's `imageRepository` from `cluster.kubeadm` to `cluster.imageRegistry`. If that is
+ * another registry, both stay, and `naming/unknown-key` reports that the first has no effect.
+ */
 export function withImageRegistry(document: Fields): Fields {
   const { cluster } = document;
   if (!isRecord(cluster)) return document;
@@ -13,7 +16,9 @@ export function withImageRegistry(document: Fields): Fields {
   const repository = fields?.['ClusterConfiguration']?.['imageRepository'];
   if (fields === undefined || typeof repository !== 'string') return document;
   const kubeadm = withoutKubeadmField(fields, ['ClusterConfiguration', 'imageRepository']);
-  const imageRegistry = cluster['imageRegistry'] ?? customImageRegistry(repository);
+  const moved = customImageRegistry(repository);
+  const imageRegistry = cluster['imageRegistry'] ?? moved;
+  if (moved !== undefined && moved !== imageRegistry) return document;
   const entries = Object.entries({ ...cluster, kubeadm, imageRegistry });
   return {
     ...document,
