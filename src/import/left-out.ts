@@ -1,4 +1,4 @@
-import type { LeftOut } from '../design/model/provenance/left-out.ts';
+import type { LeftOut, StoredLeftOut } from '../design/model/provenance/left-out.ts';
 import { limits } from '../design/model/schema/primitives.ts';
 import type { Topology } from '../design/model/topology.ts';
 
@@ -11,13 +11,15 @@ const mostStored = 200;
 /** Adds to the list of what an import left out. With an entry, the design is incomplete. */
 export function withLeftOut(topology: Topology, more: readonly LeftOut[]): Topology {
   if (more.length === 0) return topology;
+  const all: StoredLeftOut[] = [...(topology.checks.leftOut ?? []), ...more];
   const entries = new Map(
-    [...(topology.checks.leftOut ?? []), ...more].map(({ kind, place, about }) => [
+    all.map(({ kind, place, about, possiblePassword }) => [
       JSON.stringify([kind, place, about]),
       {
         kind,
         place: place.slice(-limits.name),
         ...(about !== undefined && { about: about.slice(0, 100) }),
+        ...(possiblePassword !== undefined && { possiblePassword }),
       },
     ]),
   );

@@ -7,7 +7,7 @@ import { localizedTexts } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { CliEnvironment } from '../command.ts';
 import { isFolder } from '../input/files-below.ts';
-import { readDesign } from '../input/files.ts';
+import { readOwnDesign } from '../input/files.ts';
 import type { TakeImport } from '../input/other-sources.ts';
 import type { ReadDesign } from '../input/read-bytes.ts';
 import { sharedTexts } from '../shared-texts.ts';
@@ -34,7 +34,7 @@ export interface DesignSource {
 }
 
 /**
- * Like `readDesign`, but returns its log messages as `notes`, because an agent does not see
+ * Like `readOwnDesign`, but returns its log messages as `notes`, because an agent does not see
  * standard error. Throws CliError.
  * @param adapt changes the result of an import
  */
@@ -76,7 +76,7 @@ export async function readDesignWithNotes(
     notes.push(...guessedElementNotes(design, voice));
     return withExtrasInDescription(design, language);
   };
-  const design = await readDesign(path, { ...environment, log }, language, takeFirstDesign);
+  const design = await readOwnDesign(path, { ...environment, log }, language, takeFirstDesign);
   if (design.from === 'file' && (await isFolder(path))) notes.push(say(texts.inside, { path }));
   return { ...design, notes, requests, isList };
 }

@@ -1,3 +1,4 @@
+import { withoutPrivateValues } from '../../design/model/provenance/private-values.ts';
 import type { z } from '../../design/model/schema/z.ts';
 import type { CliEnvironment } from '../command.ts';
 import { readDesignWithNotes, type DesignSource } from '../edit/read-design-with-notes.ts';
@@ -37,5 +38,5 @@ export async function readConfinedDesign(
 ): Promise<DesignSource> {
   const design = await readDesignWithNotes(await confinedSource(path, voice), environment, voice);
   for (const request of design.requests ?? []) requests?.add(request);
-  return design;
+  return { ...design, topology: withoutPrivateValues(design.topology) };
 }

@@ -1,15 +1,16 @@
 import { message, type Message } from '../message.ts';
+import { withoutPrivateValues } from '../provenance/private-values.ts';
 import type { Topology } from '../topology.ts';
 import { memoizeWeak } from '../utils/memoize.ts';
 import { secretMask } from './secret-patterns.ts';
 import { findSecrets, isNameValuePair, maskSecrets, quotedPathText } from './secrets.ts';
 
 /**
- * The design with `***` for each secret, and with the same verdict. Every export, link, picture and
- * document is made from it. A design without a secret is returned as it is.
+ * The design with `***` for each secret and without its private values, but with the same verdict.
+ * Every export, link, picture and document is made from it. A design with neither is returned as it is.
  */
 export const publishableDesign = memoizeWeak((topology: Topology): Topology =>
-  maskSecrets(topology),
+  maskSecrets(withoutPrivateValues(topology)),
 );
 
 const masked = {

@@ -10,7 +10,9 @@ it('keeps one mark for all guesses in a diagram', () => {
     about: 'e',
   }));
   expect(withOneMarkPerDiagram({ checks: { leftOut: [...guesses, dialed] } })).toEqual({
-    checks: { leftOut: [{ kind: 'guessed-drawing', place: 'shop' }, dialed] },
+    checks: {
+      leftOut: [{ kind: 'guessed-drawing', place: 'shop', possiblePassword: 'e' }, dialed],
+    },
   });
 });
 

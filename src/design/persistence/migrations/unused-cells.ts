@@ -1,4 +1,5 @@
 import { createCellMask } from '../../model/provenance/unused-cells.ts';
+import { privateValueKey, unusedCellFact } from '../../model/provenance/private-values.ts';
 import { shapeColumn } from '../../model/provenance/unknown-facts.ts';
 import { isRecord, type Fields } from '../../model/utils/is-record.ts';
 
@@ -8,15 +9,15 @@ const recordsIn = (list: unknown): Fields[] => (Array.isArray(list) ? list.filte
 const environmentCell = /^(?:…|(?:(?:prod|prd|test|tst|dev|stage?|stg|uat|qa|lab)-?)+)$/;
 
 /**
- * Removes the unused cells of a list that v1 stored in `checks.unknown`, because they can be
- * passwords. Each question withholds green as before: one about a column keeps which hosts share a
- * value, and one about a state or about environments becomes an entry of `checks.leftOut`.
+ * Turns the unused cells of a list that v1 stored in `checks.unknown` into private values, because
+ * they can be passwords. Each question withholds green as before: one about a column shows which
+ * hosts share a value, and one about a state or about environments becomes an entry of `checks.leftOut`.
  */
-export const withoutUnusedCells = (document: Fields): Fields =>
-  withoutCellsInQuestions(withoutComments(document));
+export const withPrivateCells = (document: Fields): Fields =>
+  withPrivateCellsInQuestions(withPrivateComments(document));
 
-/** Replaces the comments of a hosts file in `checks.leftOut` by the numbers of their lines. */
-function withoutComments(document: Fields): Fields {
+/** Names the comments of a hosts file in `checks.leftOut` by the numbers of their lines. */
+function withPrivateComments(document: Fields): Fields {
   const { checks } = document;
   const isComment = (entry: unknown): entry is Fields =>
     isRecord(entry) && entry['kind'] === 'comment';
@@ -27,13 +28,14 @@ function withoutComments(document: Fields): Fields {
           ...entry,
           kind: 'guessed-line',
           about: /:(\d+)$/.exec(String(entry['place']))?.[1] ?? '?',
+          ...(typeof entry['about'] === 'string' && { [privateValueKey]: entry['about'] }),
         }
       : entry,
   );
   return { ...document, checks: { ...checks, leftOut } };
 }
 
-function withoutCellsInQuestions(document: Fields): Fields {
+function withPrivateCellsInQuestions(document: Fields): Fields {
   const { checks, hosts, components } = document;
   if (!isRecord(checks) || !Array.isArray(checks['unknown'])) return document;
   const stored: readonly unknown[] = checks['unknown'];
@@ -46,7 +48,7 @@ function withoutCellsInQuestions(document: Fields): Fields {
     hostsWith((kind) => kind === 'control-plane'),
   );
   const mask = createCellMask();
-  const added = new Map<string, Fields>();
+  const added = new Map<string, Record<string, string>>();
   const unknown = stored.flatMap((entry) => {
     if (!isRecord(entry)) return [entry];
     const { fact, element, column, cell } = entry;
@@ -56,16 +58,23 @@ function withoutCellsInQuestions(document: Fields): Fields {
       fact === 'in-service'
         ? 'guessed-state'
         : fact === 'column' && mixed.has(column) && 'guessed-cluster';
-    if (kind && cell !== '' && ofApi.has(element))
-      added.set(`${kind} ${about}`, { kind, place: column, about });
+    if (kind && cell !== '' && ofApi.has(element)) {
+      const key = `${kind} ${about}`;
+      const cells = [added.get(key)?.[privateValueKey] ?? [], `${column}: ${cell}`].flat();
+      added.set(key, { kind, place: column, about, [privateValueKey]: cells.join('; ') });
+      return [];
+    }
     const isOfUnusedColumn =
       fact === 'merged-cells' && !/^(?:region|zone|rack|hypervisor)$/.test(column);
-    if (kind || fact === 'name-part' || isOfUnusedColumn) return [];
+    if (kind || fact === 'name-part' || isOfUnusedColumn) {
+      const { cell: _, ...rest } = entry;
+      return cell === '' ? [] : [{ ...rest, fact: unusedCellFact, [privateValueKey]: cell }];
+    }
     const masked =
       fact === 'column' && cell !== '' && !column.startsWith(shapeColumn)
         ? mask(column, cell, about)
         : cell;
-    return [masked === cell ? entry : { ...entry, cell: masked }];
+    return [masked === cell ? entry : { ...entry, cell: masked, [privateValueKey]: cell }];
   });
   if (stored.every((entry, at) => entry === unknown[at])) return document;
   const { leftOut = [] } = checks;
