@@ -2,7 +2,9 @@ import { useId, useRef, type ReactNode } from 'react';
 import {
   skippedInputLines,
   incompleteImportHeadline,
+  type LeftOutLine,
 } from '../../../design/model/provenance/left-out.ts';
+import { privateValueOf } from '../../../design/model/provenance/private-values.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { useAction } from '../../platform/react/actions.tsx';
 import { useEdit } from '../../platform/react/edit.ts';
@@ -59,6 +61,7 @@ export function NotImportedList(): ReactNode {
             <span>
               {say(line.note)} <span className={styles['place']}>{line.places.join(', ')}</span>
             </span>
+            <PrivateValues line={line} />
           </li>
         ))}
       </ul>
@@ -74,5 +77,19 @@ export function NotImportedList(): ReactNode {
       )}
       {!readOnly && <p className={styles['place']}>{t('leftOutHint')}</p>}
     </section>
+  );
+}
+
+/** The cells and comments that the design has stored with the entries of a line. */
+function PrivateValues({ line }: { line: LeftOutLine }): ReactNode {
+  const t = useTexts(texts);
+  const values = line.entries.flatMap((entry) => {
+    const value = privateValueOf(entry);
+    if (value === undefined) return [];
+    return entry.about === undefined ? value : `${entry.about} (${value})`;
+  });
+  if (values.length === 0) return null;
+  return (
+    <span className={styles['place']}>{t('privateValues', { values: values.join(', ') })}</span>
   );
 }
