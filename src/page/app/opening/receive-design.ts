@@ -1,5 +1,6 @@
 import { hasContent } from '../../../design/model/has-content.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import { withoutPrivateValues } from '../../../design/model/provenance/private-values.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { isSameDesign } from '../../../import/open/same-design.ts';
 import { holdSameDesign } from '../../../design/persistence/canonical-text.ts';
@@ -77,15 +78,20 @@ async function findKnownDesign(
   const stored = await storage.listNewest(maxCandidates).catch(() => []);
   const { designId, topology, readOnly } = document.getState();
   const text = serialiseForStorage(given);
+  const stateOf = (id: string, own: Topology): Known => ({
+    id,
+    topology: own,
+    // A link or an export of a design lacks its private values.
+    isEqual: [...new Set([own, withoutPrivateValues(own)])].some((each) =>
+      holdSameDesign(serialiseForStorage(each), text),
+    ),
+  });
   // Skip the open design if it is read-only, because this browser has not stored it.
-  const states = readOnly
-    ? []
-    : [{ id: designId, topology, isEqual: holdSameDesign(serialiseForStorage(topology), text) }];
+  const states = readOnly ? [] : [stateOf(designId, topology)];
   for (const design of stored) {
     if (design.id === designId || design.name !== given.metadata.name) continue;
     const reading = await readStoredDesign(design);
-    const isEqual = holdSameDesign(design.text, text);
-    if (reading.ok) states.push({ id: design.id, topology: reading.topology, isEqual });
+    if (reading.ok) states.push(stateOf(design.id, reading.topology));
   }
   const isSource = (state: Known): boolean =>
     source !== undefined &&
