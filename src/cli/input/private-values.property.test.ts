@@ -123,8 +123,8 @@ it('no command and no tool for agents publishes a private value', async () => {
   );
 });
 
-it('what the designer makes from its own design does not depend on a private value', () => {
-  fc.assert(
+it('what the designer makes from its own design does not depend on a private value', async () => {
+  await fc.assert(
     fc.property(arbitraryV1Design(), (stored) => {
       const own = parseStoredDesign(JSON.stringify(stored))!;
       const published = withoutPrivateValues(own);
@@ -143,8 +143,8 @@ it('what the designer makes from its own design does not depend on a private val
   );
 });
 
-it('deleting a host deletes its cells', () => {
-  fc.assert(
+it('deleting a host deletes its cells', async () => {
+  await fc.assert(
     fc.property(arbitraryV1Design(), (stored) => {
       const own = parseStoredDesign(JSON.stringify(stored))!;
       const { id } = own.hosts.at(-1)!;

@@ -118,9 +118,9 @@ describe('maskSecrets', () => {
     'https://a.cos.ap-beijing.myqcloud.com/etcd?sign=@',
     'https://swift.example/v1/a/etcd?temp_url_sig=@&temp_url_expires=60',
     'See [the snapshot](https://a.example/etcd?sv=1&amp;sig=@).',
-  ])('masks only the signature of %s', (url) => {
+  ])('masks only the signature of %s', async (url) => {
     const masked = url.replace('@', '***');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.base64String({ minLength: 28, maxLength: 700 }), (signature) => {
         for (const written of [signature, encodeURIComponent(signature)]) {
           const backupTarget = url.replace('@', written);

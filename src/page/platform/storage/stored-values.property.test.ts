@@ -8,8 +8,8 @@ import { lostStrings } from '../../../testing/outputs/lost-strings.ts';
 import { undoStepsEndingAt } from './history-storage.ts';
 import { newVersion } from './new-version.ts';
 
-it('keeps every string of quorate/v1 in the design, its versions and its undo steps', () => {
-  fc.assert(
+it('keeps every string of quorate/v1 in the design, its versions and its undo steps', async () => {
+  await fc.assert(
     fc.property(arbitraryV1Design(), (stored) => {
       const text = JSON.stringify(stored);
       const edited = runCommands(parseStoredDesign(text)!, { type: 'add-host' });
