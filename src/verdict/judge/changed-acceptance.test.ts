@@ -5,12 +5,9 @@ import { fatalLossRule, isAcceptance } from '../../design/model/requirements/wai
 import { message } from '../../design/model/message.ts';
 import { inEnglish } from '../../testing/verdict/tell-scenario.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
-import {
-  endNeedlessAcceptances,
-  lossAcceptanceOf,
-  withoutNeedlessAcceptances,
-} from '../advice/accept-loss.ts';
+import { lossAcceptanceOf } from '../advice/accept-loss.ts';
 import { compareVerdicts } from '../advice/consequences.ts';
+import { endNeedlessAcceptances, withoutNeedlessAcceptances } from '../advice/end-acceptances.ts';
 import { designAfter } from '../advice/next-changes.ts';
 import { problemsOf } from '../diagnostics/run.ts';
 import { waiveCommand } from '../diagnostics/waive.ts';
@@ -131,7 +128,7 @@ describe('the goal beside an accepted loss', () => {
 it.each([
   ['a repair', true, move('host-m3', 'zone-c')],
   ['a red verdict', false, move('host-m3', 'zone-b')],
-  ['an open question', false, move('host-m3', null)],
+  ['a master without a zone', false, move('host-m3', null)],
   ['a sketch', false, { type: 'remove', ids: ['m1', 'm2', 'm3'] } satisfies Command],
 ])('after %s, the acceptance ends: %s', (_, ends, command) => {
   const edited = after(accepted(cluster(2, 2).zones(1)), command);

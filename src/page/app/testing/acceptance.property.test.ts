@@ -7,10 +7,8 @@ import { profiles } from '../../../design/model/schema/checks.ts';
 import { countCases } from '../../../testing/generators/count-cases.ts';
 import { inEnglish } from '../../../testing/verdict/tell-scenario.ts';
 import { topology } from '../../../testing/topology-builder.ts';
-import {
-  lossAcceptanceOf,
-  withoutNeedlessAcceptances,
-} from '../../../verdict/advice/accept-loss.ts';
+import { lossAcceptanceOf } from '../../../verdict/advice/accept-loss.ts';
+import { withoutNeedlessAcceptances } from '../../../verdict/advice/end-acceptances.ts';
 import { compareVerdicts } from '../../../verdict/advice/consequences.ts';
 import { designAfter } from '../../../verdict/advice/next-changes.ts';
 import { configFaultsOf } from '../../../verdict/conditions/stops.ts';
