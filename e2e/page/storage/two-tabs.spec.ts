@@ -1,3 +1,4 @@
+import { storageErrorMessage } from '../../../src/page/platform/storage/storage-fault.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy, partOfLabel } from '../../support/labels.ts';
@@ -80,6 +81,41 @@ for (const choice of ['mine', 'theirs'] as const) {
     await expect(designer.designName).toHaveText('theirs');
   });
 }
+
+test('two tabs that could not save keep both edits once there is space', async ({
+  unopened: designer,
+  context,
+}) => {
+  await designer.startFrom(starter);
+  await designer.rename('shared');
+  await designer.saved();
+  const other = new DesignerPage(await context.newPage());
+  await other.open();
+  await expect(other.designName).toHaveText('shared');
+  const full = partOfLabel(storageErrorMessage(new DOMException('', 'QuotaExceededError')));
+  for (const [name, tab] of Object.entries({ first: designer, second: other })) {
+    await tab.page.evaluate(() => {
+      const { put } = IDBObjectStore.prototype;
+      IDBObjectStore.prototype.put = () => {
+        throw new DOMException('full', 'QuotaExceededError');
+      };
+      addEventListener('room-again', () => (IDBObjectStore.prototype.put = put));
+    });
+    await tab.rename(name);
+    await expect(tab.toast(full)).toBeVisible();
+  }
+
+  await designer.page.evaluate(() => dispatchEvent(new Event('room-again')));
+  await expect(designer.toast(full)).toBeHidden({ timeout: 30_000 });
+  await other.page.evaluate(() => dispatchEvent(new Event('room-again')));
+  await expect(other.page.getByRole('dialog', namedBy('app:parted.title'))).toBeVisible({
+    timeout: 30_000,
+  });
+  await expect(other.toast(full)).toBeHidden();
+  await other.page.keyboard.press('Enter');
+  await expect(other.designName).toHaveText(label('app:parted.copyOf', { name: 'second' }));
+  await expect(designer.designName).toHaveText('first');
+});
 
 for (const pace of ['at once', 'slowly']) {
   test(`a tab closed ${pace} during an edit overwrites nothing of the other`, async ({

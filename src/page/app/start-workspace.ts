@@ -48,6 +48,8 @@ const texts = localizedTexts({
     '“{name}” was changed in two tabs at the same time. Both versions are saved. Click the design’s name to find the other one.',
   saveFailed:
     'Your latest edits could not be saved in this browser ({error}). Save to a file (Ctrl/Cmd+S).',
+  leftUnsaved:
+    'Your latest edits to “{name}” could not be saved in this browser ({error}). Once saving works again, open that design and check them.',
 });
 
 export interface Started {
@@ -143,7 +145,10 @@ function setUpAutosave(
   let followed = false;
   const onState: AutosaveEvents['onState'] = (saveState, error) => {
     session.getState().set({ saveState });
-    if (saveState === 'saved') complained = false;
+    if (saveState === 'saved') {
+      complained = false;
+      session.getState().set({ saveFailure: null });
+    }
     // Request persistent storage only after content was saved, because browsers then grant it more
     // often.
     if (saveState === 'saved' && !asked && hasContent(document.getState().topology)) {
@@ -152,9 +157,8 @@ function setUpAutosave(
     }
     if (saveState === 'failed' && !complained) {
       complained = true;
-      session
-        .getState()
-        .notify('error', message(texts.saveFailed, { error: storageErrorMessage(error) }));
+      const saveFailure = message(texts.saveFailed, { error: storageErrorMessage(error) });
+      session.getState().set({ saveFailure });
     }
   };
   const onFollowed = (): void => {
@@ -170,5 +174,10 @@ function setUpAutosave(
   };
   const onParted = ({ id }: StoredDesign): void =>
     session.getState().set({ conflictOriginal: id, dialog: { id: 'parted' } });
-  return startAutosave(document, storage, { onState, onFollowed, onRemoved, onParted });
+  const onLeftUnsaved: AutosaveEvents['onLeftUnsaved'] = ({ name }, error) =>
+    session
+      .getState()
+      .notify('error', message(texts.leftUnsaved, { name, error: storageErrorMessage(error) }));
+  const events = { onState, onFollowed, onRemoved, onParted, onLeftUnsaved };
+  return startAutosave(document, storage, events);
 }

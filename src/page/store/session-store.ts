@@ -159,6 +159,8 @@ interface SessionData {
   readonly task: LongTask | null;
   readonly notices: readonly Notice[];
   readonly saveState: 'saved' | 'saving' | 'failed';
+  /** The notice about a failed save. It is shown until saving works again. */
+  readonly saveFailure: Message | null;
   /** Null for a design without a file on disk. */
   readonly disk: DiskState | null;
   /** The design as it was last written to a file of the user. */
@@ -236,6 +238,7 @@ export function createSessionStore(): SessionStore {
     task: null,
     notices: [],
     saveState: 'saved',
+    saveFailure: null,
     disk: null,
     inFile: null,
     conflictOriginal: null,

@@ -61,6 +61,14 @@ it('closes an informing toast when a later gesture opens a panel, but keeps a wa
   expect(texts()).toEqual([['Refused.', undefined, undefined]]);
 });
 
+it('shows a failed save until saving works again', () => {
+  const { session, texts } = start();
+  session.set({ saveFailure: message({ en: 'Refused.' }) });
+  expect(texts()).toEqual([['Refused.', undefined, undefined]]);
+  session.set({ saveFailure: null });
+  expect(texts()).toEqual([]);
+});
+
 it('names a host that keeps its address in an empty routed site, unless the move is undone', async () => {
   const routed = topology()
     .zones(3)

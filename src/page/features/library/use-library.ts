@@ -3,6 +3,7 @@ import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { serialiseForStorage } from '../../../design/persistence/own-text.ts';
 import type { DesignStorage } from '../../platform/storage/design-storage.ts';
+import { mayLeaveDesign } from '../../platform/storage/may-leave-design.ts';
 import { newId } from '../../platform/storage/new-id.ts';
 import { storageErrorMessage } from '../../platform/storage/storage-fault.ts';
 import { useSession, useText, useWorkspace } from '../../platform/react/workspace.tsx';
@@ -159,8 +160,11 @@ export function useLibrary(
       });
     },
     trash(design) {
+      const isOpen = document.getState().designId === design.id;
+      // The trash can restore only what was saved.
+      if (isOpen && !mayLeaveDesign(document, session)) return;
       runAndReport(async () => {
-        if (document.getState().designId === design.id) openBlankDesign();
+        if (isOpen) openBlankDesign();
         await storage.change(design.id, (now) => ({ ...now, trashedAt: Date.now() }));
         return { tone: 'ok', text: t('trashed', nameData(design)), undo: () => restore(design) };
       });

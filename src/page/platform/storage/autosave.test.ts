@@ -1,4 +1,5 @@
 // @vitest-environment jsdom
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Command } from '../../../design/commands/command.ts';
 import { blankTopology } from '../../../design/model/blank-topology.ts';
@@ -8,11 +9,14 @@ import { createDocumentStore, type DocumentStore } from '../../store/document-st
 import { autosaveDelay, retryDelay, startAutosave, type Autosave } from './autosave.ts';
 import type { DesignStorage } from './design-storage.ts';
 import { readStoredDesign, type StoredDesign } from './stored-design.ts';
+import { recoverDesign, type UnsavedDesign } from './unsaved-designs.ts';
 
 /** The storage of one browser, shared by several pages. */
 class Shared {
   readonly records = new Map<string, StoredDesign>();
   readonly #pages: ((id: string) => void)[] = [];
+  readonly #stash: UnsavedDesign[] = [];
+  #copies = 0;
   full = false;
 
   page({ deaf = false } = {}): DesignStorage {
@@ -32,6 +36,18 @@ class Shared {
       },
       saveAtOnce: (design) => Promise.resolve(put(design)),
       canSaveAtOnce: () => !this.full,
+      saveLater: (design, over) => {
+        this.#stash.push({ key: `copy ${(this.#copies += 1)}`, design, over: [...over] });
+        return storage.recover!();
+      },
+      recover: async () => {
+        await Promise.resolve();
+        while (this.#stash[0] !== undefined) {
+          const design = recoverDesign(this.#stash[0], this.records.get(this.#stash[0].design.id));
+          if (design !== undefined) put(design);
+          this.#stash.shift();
+        }
+      },
       change: (id, make) => Promise.resolve(put(make(this.records.get(id)!))),
       remove: ([id = '']) => {
         this.records.delete(id);
@@ -81,6 +97,7 @@ function openAutosavingPage(storage: DesignStorage, id = 'one', name = 'start'):
       onState: (state) => states.push(state),
       onFollowed: () => (page.followed += 1),
       onRemoved: (forGood) => removed.push(forGood),
+      onLeftUnsaved: () => states.push('left unsaved'),
       onParted: ({ name: theirs }) => parted.push(theirs),
     },
     () => 1,
@@ -183,6 +200,33 @@ describe('one tab', () => {
     edit(page, 'and left');
     dispatchEvent(new Event('pagehide'));
     expect(shared.names()).toEqual(['and left']);
+  });
+
+  it('stays unsaved during the next edit, and tries again when the page closes', async () => {
+    const shared = new Shared();
+    const page = openAutosavingPage(shared.page());
+    shared.full = true;
+    edit(page, 'first');
+    await waitForAutosave();
+    edit(page, 'second');
+    expect(page.states.at(-1)).toBe('failed');
+    await waitForAutosave();
+    shared.full = false;
+    dispatchEvent(new Event('pagehide'));
+    expect(shared.names()).toEqual(['second']);
+  });
+
+  it('keeps an edit whose save fails after another design was opened', async () => {
+    const shared = new Shared();
+    const page = openAutosavingPage(shared.page());
+    shared.full = true;
+    edit(page, 'left');
+    page.store.getState().open('two', emptyTopology('next'));
+    await waitForAutosave();
+    expect(page.states).toContain('left unsaved');
+    shared.full = false;
+    await vi.advanceTimersByTimeAsync(retryDelay);
+    expect(shared.names()).toEqual(['left', 'next']);
   });
 
   it('saves what a field hands over only when it loses the focus', () => {
@@ -297,6 +341,94 @@ describe('two tabs with the same design', () => {
     await waitForAutosave();
     expect(shared.names()).toEqual(['by a', 'by b']);
     expect(b.parted).toEqual(['by a']);
+  });
+
+  it('keep both states if neither could be saved at first', async () => {
+    const shared = new Shared();
+    const [a, b] = [openAutosavingPage(shared.page()), openAutosavingPage(shared.page())];
+    shared.full = true;
+    edit(a, 'by a');
+    await waitForAutosave();
+    edit(b, 'by b');
+    await waitForAutosave();
+    shared.full = false;
+    await vi.advanceTimersByTimeAsync(retryDelay);
+    expect([nameOf(a), nameOf(b), shared.names()]).toEqual(['by a', 'by b', ['by a', 'by b']]);
+    expect([a.parted, b.parted]).toEqual([[], ['by a']]);
+  });
+
+  it('follow each other if one could not save, but has no edits', async () => {
+    const shared = new Shared();
+    const [a, b] = [openAutosavingPage(shared.page()), openAutosavingPage(shared.page(), 'two')];
+    shared.full = true;
+    b.store.getState().open('one', emptyTopology('start'));
+    await waitForAutosave();
+    shared.full = false;
+    edit(a, 'by a');
+    await vi.advanceTimersByTimeAsync(retryDelay);
+    expect([nameOf(b), b.states.at(-1), shared.names()]).toEqual(['by a', 'saved', ['by a']]);
+  });
+
+  it('report a conflict only after its copy is saved', async () => {
+    const shared = new Shared();
+    const [a, b] = [
+      openAutosavingPage(shared.page()),
+      openAutosavingPage(shared.page({ deaf: true })),
+    ];
+    edit(a, 'by a');
+    await waitForAutosave();
+    shared.full = true;
+    edit(b, 'by b');
+    await waitForAutosave();
+    expect([b.parted, b.states.at(-1)]).toEqual([[], 'failed']);
+    shared.full = false;
+    await vi.advanceTimersByTimeAsync(retryDelay);
+    expect([b.parted, shared.names()]).toEqual([['by a'], ['by a', 'by b']]);
+  });
+
+  it('keep both states if one opens another design right after its edit', async () => {
+    const shared = new Shared();
+    const [a, b] = [openAutosavingPage(shared.page()), openAutosavingPage(shared.page())];
+    edit(a, 'by a');
+    edit(b, 'by b');
+    void a.autosave.flush();
+    b.store.getState().open('two', emptyTopology('next'));
+    await waitForAutosave();
+    expect(shared.names()).toEqual(['by a', 'by b', 'next']);
+  });
+
+  it('store every edit in the end, whenever the storage is full', async () => {
+    const tab = fc.constantFrom(0, 1);
+    const event = fc.oneof(
+      { weight: 3, arbitrary: fc.record({ edits: tab }) },
+      { weight: 1, arbitrary: fc.record({ leaves: tab }) },
+      { weight: 2, arbitrary: fc.record({ full: fc.boolean() }) },
+      { weight: 3, arbitrary: fc.record({ waits: fc.constantFrom(0, autosaveDelay, retryDelay) }) },
+    );
+    await fc.assert(
+      fc.asyncProperty(fc.array(event, { minLength: 4, maxLength: 16 }), async (events) => {
+        const shared = new Shared();
+        const tabs = [openAutosavingPage(shared.page()), openAutosavingPage(shared.page())];
+        const marks: string[] = [];
+        for (const [at, each] of events.entries()) {
+          if ('full' in each) shared.full = each.full;
+          else if ('waits' in each) await vi.advanceTimersByTimeAsync(each.waits);
+          else if ('edits' in each) {
+            // Each edit adds a mark to the name, so a name shows all the edits that it contains.
+            marks.push(`(${at})`);
+            edit(tabs[each.edits]!, `${nameOf(tabs[each.edits]!)}(${at})`);
+          } else if (tabs[each.leaves]!.states.at(-1) !== 'failed') {
+            // While saving fails, `mayLeaveDesign` asks first.
+            tabs[each.leaves]!.store.getState().open(`other ${at}`, emptyTopology('other'));
+          }
+        }
+        shared.full = false;
+        await vi.advanceTimersByTimeAsync(2 * retryDelay);
+        for (const { autosave } of pages.splice(0)) autosave.dispose();
+        expect(marks.filter((mark) => !shared.names().join().includes(mark))).toEqual([]);
+      }),
+      { numRuns: Math.max(300, fc.readConfigureGlobal().numRuns ?? 0) },
+    );
   });
 
   it('report a deletion in the other tab, which the next edit reverts', async () => {

@@ -1,6 +1,6 @@
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { serialiseForStorage } from '../../../design/persistence/own-text.ts';
-import type { DocumentState, DocumentStore } from '../../store/document-store.ts';
+import { wasEdited, type DocumentState, type DocumentStore } from '../../store/document-store.ts';
 import type { DesignStorage } from './design-storage.ts';
 import { newId } from './new-id.ts';
 import { isStorageFull } from './storage-fault.ts';
@@ -28,9 +28,11 @@ export interface AutosaveEvents {
   readonly onRemoved: (forGood: boolean) => void;
   /**
    * Another tab changed the design while it was edited here. The other tab's state keeps the id.
-   * The edits made here continue as a copy with a new id.
+   * The edits made here continue as a copy with a new id. Called once that copy is saved.
    */
   readonly onParted: (theirs: StoredDesign) => void;
+  /** The last edits of a design could not be saved, and another design is open by now. */
+  readonly onLeftUnsaved: (design: StoredDesign, error: unknown) => void;
 }
 
 export interface Autosave {
@@ -53,13 +55,14 @@ function storedTexts({ topology }: DocumentState): Set<string> {
 
 /**
  * Saves the design at once after an edit, and then at most every {@link autosaveDelay}. What is left
- * is saved when the page is hidden or closed, but some browsers end a closing page before it runs. Changes that another tab saved are never overwritten. Without unsaved edits
- * here, they are shown. Otherwise the edits made here are saved as a copy.
+ * is saved when the page is hidden or closed, but some browsers end a closing page before it runs.
+ * Changes that another tab saved are never overwritten. Without unsaved edits here, they are shown.
+ * Otherwise the edits made here are saved as a copy.
  */
 export function startAutosave(
   documentStore: DocumentStore,
   storage: DesignStorage,
-  { onState, onFollowed, onRemoved, onParted }: AutosaveEvents,
+  { onState, onFollowed, onRemoved, onParted, onLeftUnsaved }: AutosaveEvents,
   now: () => number = Date.now,
 ): Autosave {
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -70,10 +73,19 @@ export function startAutosave(
   let written = -Infinity;
   let inFlight = 0;
   let following = false;
+  /** Whether the last write of the open design failed. */
   let failed = false;
+  /** Whether the open design was changed here since it was opened, saved or taken from another tab. */
+  let isChanged = false;
+  /** The other tab's design, while the copy that resolves the conflict is not saved yet. */
+  let parted: StoredDesign | undefined;
+  /** Whether a design that is no longer open waits for the storage to work again. */
+  let hasLeftUnsaved = false;
   // Texts of the open design that this page has read or written. Any other text in the storage
   // comes from another tab.
   let known = storedTexts(documentStore.getState());
+  /** The `known` texts of the designs that went on as a copy. */
+  const copied = new WeakSet<ReadonlySet<string>>();
 
   const recordOf = ({ topology, designId }: DocumentState): StoredDesign => ({
     id: designId,
@@ -82,8 +94,9 @@ export function startAutosave(
     text: serialiseForStorage(topology),
   });
   /** Whether to skip saving: the design is read-only, or blank and never edited. */
-  const isUntouched = ({ history, readOnly }: DocumentState, { text }: StoredDesign): boolean =>
-    readOnly || (text === blankText && history.past.length + history.future.length === 0);
+  const isUntouched = (state: DocumentState, { text }: StoredDesign): boolean =>
+    state.readOnly || (text === blankText && !wasEdited(state));
+  const isSaving = (): boolean => timer !== undefined || inFlight > 0;
   const stopTimer = (): void => {
     clearTimeout(timer);
     clearTimeout(retry);
@@ -95,6 +108,7 @@ export function startAutosave(
     written = performance.now();
     const mine = recordOf(state);
     if (isUntouched(state, mine)) {
+      isChanged = false;
       onState('saved');
       return;
     }
@@ -104,42 +118,61 @@ export function startAutosave(
     const expected = new Set(texts);
     texts.add(mine.text);
     inFlight += 1;
-    let theirs: StoredDesign | undefined;
-    try {
-      theirs = await storage.save(mine, expected);
-      if (turn === newest) failed = false;
-      if (theirs === undefined && timer === undefined && turn === newest) {
-        if (known === texts) known = new Set([mine.text]);
-        onState('saved');
-      }
-    } catch (error) {
-      failed = documentStore.getState().designId === state.designId;
-      onState('failed', error);
-      if (failed && turn === newest && isStorageFull(error)) {
+    const result = await storage.save(mine, expected).then(
+      (theirs) => ({ theirs }),
+      (error: unknown) => ({ error }),
+    );
+    inFlight -= 1;
+    const isSaved = 'theirs' in result && result.theirs === undefined;
+    if (isSaved) recoverLeftDesigns();
+    if (documentStore.getState().designId !== state.designId) {
+      // After a conflict, the open copy has these edits.
+      if (!isSaved && wasEdited(state) && !copied.has(texts)) await saveLeftDesign(mine, expected);
+    } else if ('error' in result) {
+      failed = true;
+      onState('failed', result.error);
+      if (turn === newest && isStorageFull(result.error)) {
         retry = setTimeout(() => void (writing = write(documentStore.getState())), retryDelay);
       }
-    } finally {
-      inFlight -= 1;
+    } else if (result.theirs !== undefined) await saveAsCopy(result.theirs);
+    else if (turn === newest) {
+      failed = false;
+      isChanged = timer !== undefined;
+      if (!isChanged) known = new Set([mine.text]);
+      onState(isChanged ? 'saving' : 'saved');
+      if (parted !== undefined) onParted(parted);
+      parted = undefined;
     }
-    if (theirs !== undefined && known === texts) await saveAsCopy(theirs);
   };
   /** Saves the open design under a new id, because another tab changed the stored one. */
-  const saveAsCopy = async (theirs: StoredDesign): Promise<void> => {
-    stopTimer();
+  const saveAsCopy = (theirs: StoredDesign): Promise<void> => {
+    copied.add(known);
     known = new Set();
+    parted = theirs;
     following = true;
     documentStore.getState().moveTo(newId());
     following = false;
-    await write(documentStore.getState());
-    onParted(theirs);
+    return write(documentStore.getState());
+  };
+  const saveLeftDesign = (design: StoredDesign, over: ReadonlySet<string>): Promise<void> =>
+    storage.saveLater(design, over).catch((error: unknown) => {
+      hasLeftUnsaved = true;
+      onLeftUnsaved(design, error);
+    });
+  const recoverLeftDesigns = (): void => {
+    if (!hasLeftUnsaved) return;
+    hasLeftUnsaved = false;
+    storage.recover().catch(() => (hasLeftUnsaved = true));
   };
   const flush = (): Promise<void> => {
     if (timer !== undefined) writing = write(documentStore.getState());
     return writing;
   };
   const followOtherTab = async (id: string): Promise<void> => {
-    const isIdle = (): boolean =>
-      documentStore.getState().designId === id && timer === undefined && inFlight === 0;
+    const isOpen = (): boolean => documentStore.getState().designId === id;
+    const isIdle = (): boolean => isOpen() && !isSaving() && !isChanged;
+    // The storage works for the other tab, so try again. That save detects the conflict.
+    if (isOpen() && !isSaving() && isChanged) writing = write(documentStore.getState());
     if (!isIdle()) return;
     const theirs = await storage.load(id);
     // Stop if the user has edited in the meantime. The next save detects the conflict.
@@ -167,8 +200,11 @@ export function startAutosave(
       if (timer !== undefined) void write(previous);
       known = storedTexts(state);
       failed = false;
+      parted = undefined;
     }
-    onState('saving');
+    isChanged = state.designId === previous.designId;
+    // The state stays `failed` until a write succeeds, so that leaving the design still asks.
+    if (!failed) onState('saving');
     // Do not restart a running timer: continuous editing would postpone the save forever.
     const pause = Math.max(0, written + autosaveDelay - performance.now());
     timer ??= setTimeout(() => void flush(), pause);
@@ -178,7 +214,7 @@ export function startAutosave(
   const onLeave = (): void => {
     // Blur the focused field, because some fields commit their text only on blur.
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
-    if (timer === undefined && inFlight === 0) return;
+    if (!isSaving() && !isChanged) return;
     stopTimer();
     const state = documentStore.getState();
     const mine = recordOf(state);
@@ -191,9 +227,8 @@ export function startAutosave(
   document.addEventListener('visibilitychange', onHide);
   const losesEdits = (): boolean => {
     const state = documentStore.getState();
-    if (state.history.past.length === 0) return false;
-    const isSaving = timer !== undefined || inFlight > 0;
-    return failed || (isSaving && !storage.canSaveAtOnce(recordOf(state), known));
+    if (!wasEdited(state)) return false;
+    return failed || (isSaving() && !storage.canSaveAtOnce(recordOf(state), known));
   };
   return {
     flush,

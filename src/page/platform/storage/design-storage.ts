@@ -42,6 +42,11 @@ export interface DesignStorage {
   /** Whether {@link saveAtOnce} is certain to save the design, even if the page closes too soon. */
   canSaveAtOnce(design: StoredDesign, over: ReadonlySet<string>): boolean;
   /**
+   * Saves a design that is no longer open, as a copy if another tab has changed it. If this rejects,
+   * {@link recover} completes the save later, unless `localStorage` is full or forbidden too.
+   */
+  saveLater(design: StoredDesign, over: ReadonlySet<string>): Promise<void>;
+  /**
    * Saves what closed pages could not write. Call it when a page opens. Open pages also do it
    * automatically.
    */
@@ -125,7 +130,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
     () => void recover().catch(() => undefined),
     (id) => notifyListeners([id]),
   );
-  return {
+  const storage: DesignStorage = {
     async save(design, over) {
       const transaction = (await database()).transaction('designs', 'readwrite');
       const kept: unknown = await transaction.store.get(design.id);
@@ -149,6 +154,13 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
       await Promise.all([put, transaction.done]);
     },
     canSaveAtOnce: (design, over) => canStashUnsavedDesign({ design, over: [...over] }),
+    async saveLater(design, over) {
+      if (stashUnsavedDesign({ key: newId(), design, over: [...over] })) return recover();
+      if ((await storage.save(design, over)) === undefined) return;
+      const copy = { ...design, id: newId() };
+      await storage.save(copy, over);
+      onParted(copy);
+    },
     recover,
     async load(id) {
       const found: unknown = await (await database()).get('designs', id);
@@ -189,6 +201,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
       return () => listeners.delete(listener);
     },
   };
+  return storage;
 }
 
 /**
