@@ -6,6 +6,7 @@ import { propertyLabels } from '../../../src/design/model/properties/registry.ts
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy, partOfLabel, startingWith } from '../../support/labels.ts';
+import { DesignerPage } from '../../support/pages/designer-page.ts';
 import { readZip } from '../../support/zip.ts';
 
 test('a plan from one master to three has steps and the files to install', async ({
@@ -113,10 +114,57 @@ test('a plan asks which version runs, and a replaced master is no rename', async
 
   await designer.chooseFromMenu('plan-change');
   const question = changes.root.getByRole('region', namedBy('changes:plan.whichRuns'));
-  await expect(question.getByRole('button')).toHaveText([asPasted.en, 'Running today']);
+  await expect(question.getByRole('button')).toContainText(['Running today', asPasted.en]);
   await question.getByRole('button', { name: 'Running today' }).click();
   await expect(changes.root).toContainText('Add master m4');
   await expect(changes.root).not.toContainText('Add 1 worker');
   await changes.show('changes');
   await expect(changes.rows).toContainText([/^m4New/, /^m3Removed/]);
+});
+
+test('a download is not a deployment, and the answer lasts until the next one', async ({
+  unopened: designer,
+  context,
+}) => {
+  const { page, changes, canvas, files } = designer;
+  const question = changes.root.getByRole('region', namedBy('changes:plan.whichRuns'));
+  const answers = question.getByRole('button');
+  const download = changes.root.getByRole('button', namedBy('changes:plan.download'));
+  await designer.startFrom('stacked-3-zones');
+  await canvas.select(canvas.shape('host', 'worker-3'));
+  await page.keyboard.press('Delete');
+  await designer.openPanel('files');
+  await files.downloadZip();
+  await expect(async () => {
+    await page.keyboard.press('Escape');
+    await designer.chooseFromMenu('plan-change');
+    await expect(answers).toContainText([/^Exported on/, 'When opened'], { timeout: 3000 });
+  }).toPass();
+  await expectAccessible(designer, 'which version runs');
+  await answers.last().press('Enter');
+  await expect(changes.root).toContainText('Remove 1 worker');
+
+  await designer.saved();
+  const other = new DesignerPage(await context.newPage());
+  await other.open();
+  await other.chooseFromMenu('plan-change');
+  await expect(other.changes.root).toContainText('Remove 1 worker');
+  await other.page.close();
+
+  await changes.root.getByRole('button', namedBy('changes:plan.changeRunning')).click();
+  await expect(answers.first()).toContainText(partOfLabel('changes:plan.lastAnswer'));
+  await answers.filter({ hasText: 'Exported on' }).click();
+  await expect(changes.root).toContainText(partOfLabel('changes:plan.nothingText'));
+  await changes.root.getByRole('button', namedBy('changes:plan.changeRunning')).click();
+  await answers.filter({ hasText: 'When opened' }).click();
+
+  // The plan may have been run by the next visit.
+  await Promise.all([page.waitForEvent('download'), download.click()]);
+  await changes.state('before').click();
+  await expect(
+    page.getByRole('option', { name: startingWith('changes:version.planTarget') }),
+  ).toBeVisible();
+  await designer.reload();
+  await designer.chooseFromMenu('plan-change');
+  await expect(answers.first()).toContainText(partOfLabel('changes:version.planTarget'));
 });

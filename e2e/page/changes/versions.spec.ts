@@ -63,6 +63,10 @@ test('two versions are compared, and one is renamed, downloaded, deleted and put
   await edit(designer);
   await changes.saveVersion();
   await changes.open();
+  await expect(changes.state('before')).toContainText('First');
+  // The newest version follows the open design.
+  await changes.state('before').click();
+  await page.getByRole('option').nth(1).click();
   await changes.root.getByText(partOfLabel('changes:version.edit')).click();
   const name = changes.root.getByRole('textbox', namedBy('changes:version.name'));
   await name.fill('Less');

@@ -41,8 +41,8 @@ export interface ShownComparison {
   readonly tab?: 'changes' | 'meaning' | 'steps';
   /** Notes on content of the compared text or file that the comparison does not show. */
   readonly notes?: readonly Message[];
-  /** The states that may run, if `before` is only a guess among them. A plan asks first. */
-  readonly mayRun?: readonly ComparedState[];
+  /** The id of a state that the user has not chosen. A plan from it first asks what is running. */
+  readonly unconfirmed?: string | undefined;
   /** Opens the compared file or link as a separate design instead. */
   readonly openApart?: () => void;
   readonly decided?: Decided;

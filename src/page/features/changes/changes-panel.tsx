@@ -18,6 +18,7 @@ import { PlanSteps } from './steps.tsx';
 import { texts } from './texts.ts';
 import { useComparedStates } from './use-compared.ts';
 import type { DesignOrigins } from './use-sources.ts';
+import { useVersions } from './use-versions.ts';
 
 const tabs = ['changes', 'meaning', 'steps'] as const;
 
@@ -32,6 +33,7 @@ export function ChangesPanel(places: DesignOrigins): ReactNode {
   const narrow = useNarrow();
   const { enter, leave } = useSession(({ enter, leave }) => ({ enter, leave }));
   const compared = useComparedStates();
+  const versions = useVersions(places.versions);
   if (compared === null) return null;
   const { comparison, changes } = compared;
   const { tab = 'changes', notes = [], openApart } = comparison;
@@ -54,7 +56,7 @@ export function ChangesPanel(places: DesignOrigins): ReactNode {
           onClick={() => leave('compare')}
         />
       </div>
-      <ComparisonSidePicker comparison={comparison} places={places} />
+      <ComparisonSidePicker comparison={comparison} places={places} versions={versions} />
       {notes.map((note) => (
         <p key={say(note)} className={cx(styles['note'], styles['origin'])}>
           {say(note)}
@@ -71,10 +73,10 @@ export function ChangesPanel(places: DesignOrigins): ReactNode {
           {tab === 'changes' && <ChangeList compared={compared} versions={places.versions} />}
           {tab === 'meaning' && <ChangeImpact compared={compared} />}
           {tab === 'steps' &&
-            (comparison.mayRun ? (
-              <RunningVersionQuestion comparison={comparison} />
+            (comparison.unconfirmed === comparison.before.id ? (
+              <RunningVersionQuestion comparison={comparison} versions={versions} />
             ) : (
-              <PlanSteps key={comparison.before.id} compared={compared} />
+              <PlanSteps key={comparison.before.id} compared={compared} versions={versions} />
             ))}
         </TabPanel>
       </Tabs>

@@ -4,6 +4,7 @@ import { verbatim, type Message } from '../../../design/model/message.ts';
 import { alignIdsForComparison } from '../../../import/open/same-design.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
+import { knownRunningVersion, versionToCompare } from '../../platform/storage/running-version.ts';
 import {
   externalComparedState,
   isExternalState,
@@ -24,18 +25,13 @@ import {
   type DesignOrigins,
   type ComparisonSource,
 } from './use-sources.ts';
-import { useVersions } from './use-versions.ts';
+import type { Versions } from './use-versions.ts';
 import { VersionDetails } from './version-details.tsx';
 
 const sides = ['before', 'after'] as const;
 type Side = (typeof sides)[number];
 
-type Reading = Awaited<ReturnType<ComparisonSource['read']>>;
-
 const chooser = 'choose a file';
-
-/** How many saved versions a plan offers as its start. “From” has the others. */
-const mostRivals = 3;
 
 /**
  * The “From” and “To” selectors of a comparison. Each offers the open design, its versions and
@@ -44,12 +40,12 @@ const mostRivals = 3;
 export function ComparisonSidePicker(props: {
   comparison: ShownComparison;
   places: DesignOrigins;
+  versions: Versions;
 }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const { document, session } = useWorkspace();
-  const { comparison, places } = props;
-  const versions = useVersions(places.versions);
+  const { comparison, places, versions } = props;
   const known = useComparisonSources(places.storage, versions.list);
   const [files, setFiles] = useState<readonly ComparedState[]>([]);
   const [problem, setProblem] = useState<Message | null>(null);
@@ -69,20 +65,22 @@ export function ComparisonSidePicker(props: {
     ...state,
     topology: state.topology && alignIdsForComparison(state.topology, document.getState().topology),
   });
-  const setSide = (side: Side, state: ComparedState, notes: readonly Message[] = []): void => {
+  const setSide = (side: Side, state: ComparedState, more: Partial<ShownComparison> = {}): void => {
     const shown = comparisonIn(session.getState());
     if (shown === null) return;
     const { before, after, tab = 'changes' } = shown;
     setProblem(null);
-    const mayRun = side === 'after' && shown.mayRun ? { mayRun: shown.mayRun } : {};
-    session.getState().compare({ before, after, tab, notes, ...mayRun, [side]: aligned(state) });
+    const unconfirmed = side === 'after' ? shown.unconfirmed : undefined;
+    const next = { before, after, tab, unconfirmed, ...more, [side]: aligned(state) };
+    session.getState().compare(next);
   };
-  const applyLoadedSource = (
+  const loadSource = async (
     side: Side,
-    { id, name }: ComparisonSource,
-    reading: Reading,
-  ): void => {
-    if (reading.ok) setSide(side, { id, name, topology: reading.topology });
+    { id, name, read }: ComparisonSource,
+    more?: Partial<ShownComparison>,
+  ): Promise<void> => {
+    const reading = await read();
+    if (reading.ok) setSide(side, { id, name, topology: reading.topology }, more);
     else setProblem(reading.message);
   };
   const addFiles = async (side: Side): Promise<void> => {
@@ -93,27 +91,17 @@ export function ComparisonSidePicker(props: {
       externalComparedState(verbatim(name), topology),
     );
     setFiles([...files, ...added]);
-    if (added[0] !== undefined) setSide(side, added[0], chosen.notes);
-  };
-  /** Starts from the first of `sources`, and leaves it to a plan to ask whether another one runs. */
-  const applyLikelySources = (sources: ComparisonSource[], readings: Reading[]): void => {
-    applyLoadedSource('before', sources[0]!, readings[0]!);
-    const mayRun = sources.flatMap(({ id, name }, at) => {
-      const reading = readings[at]!;
-      return reading.ok ? aligned({ id, name, topology: reading.topology }) : [];
-    });
-    const shown = comparisonIn(session.getState());
-    if (shown !== null && mayRun.length > 1) session.getState().compare({ ...shown, mayRun });
+    if (added[0] !== undefined) setSide(side, added[0], { notes: chosen.notes ?? [] });
   };
   const preselectBeforeSide = useEffectEvent(() => {
-    const first = known?.[1];
-    const isUnchosen = sides.every((side) => comparison[side] === now);
-    if (first === undefined || first.isOnlyOnRequest || !isUnchosen) return;
-    const rivals = known?.filter(({ isRival }) => isRival) ?? [];
-    const sources = [first, ...rivals.slice(0, mostRivals)];
-    void Promise.all(sources.map((each) => each.read())).then((readings) =>
-      applyLikelySources(sources, readings),
-    );
+    if (sides.some((side) => comparison[side] !== now)) return;
+    const list = versions.list ?? [];
+    const likely = versionToCompare(list, document.getState().topology);
+    // Without a version, the second entry is the state in which the design was opened.
+    const source = likely ? known?.find(({ id }) => id === versionId(likely)) : known?.[1];
+    if (source === undefined || source.isOnlyOnRequest) return;
+    const isKnown = knownRunningVersion(list) !== undefined;
+    void loadSource('before', source, { unconfirmed: isKnown ? undefined : source.id });
   });
   const isRead = known !== null;
   useEffect(() => {
@@ -124,7 +112,7 @@ export function ComparisonSidePicker(props: {
     sides.some((side) => comparison[side].id === versionId(each)),
   );
   const swap = (): void => {
-    const { before, after, decided: _, mayRun: __, ...rest } = comparison;
+    const { before, after, decided: _, ...rest } = comparison;
     session.getState().compare({ ...rest, before: after, after: before });
   };
   return (
@@ -151,8 +139,7 @@ export function ComparisonSidePicker(props: {
               ]}
               onChange={(id) => {
                 const source = all.find((each) => each.id === id);
-                if (source === undefined) void addFiles(side);
-                else void source.read().then((reading) => applyLoadedSource(side, source, reading));
+                void (source === undefined ? addFiles(side) : loadSource(side, source));
               }}
             />
           </div>

@@ -13,9 +13,11 @@ import { Button } from '../../ui/button.tsx';
 import { Failure } from '../../ui/failure.tsx';
 import styles from './changes.module.css';
 import { PlanView } from './plan-view.tsx';
+import { ChangeRunningVersionButton } from './running-version-question.tsx';
 import { texts } from './texts.ts';
 import type { ComparedStates } from './use-compared.ts';
 import { isHostListVersion } from './use-sources.ts';
+import type { Versions } from './use-versions.ts';
 import { downloadName } from '../../platform/export/download-name.ts';
 import { shownTitle } from '../../platform/export/shown-title.ts';
 import type { Topology } from '../../../design/model/topology.ts';
@@ -26,7 +28,8 @@ const fromList: Localized = {
 const copied: Localized = { en: 'The plan was copied as Markdown.' };
 
 /** The steps that safely take a cluster from the earlier state to the later one. */
-export function PlanSteps({ compared }: { readonly compared: ComparedStates }): ReactNode {
+export function PlanSteps(props: { compared: ComparedStates; versions: Versions }): ReactNode {
+  const { compared, versions } = props;
   const t = useTexts(texts);
   const { say, language } = useText();
   const copy = useCopyText();
@@ -55,6 +58,7 @@ export function PlanSteps({ compared }: { readonly compared: ComparedStates }): 
     try {
       const zip = await runJob('planZip', { from, to, dead, names, language });
       saveFile(`quorate-plan-${await downloadName(to, language)}.zip`, zip, 'application/zip');
+      versions.keepPlanTarget(to);
     } catch (reason) {
       setFailure(t('plan.failed', { error: String(reason) }));
     }
@@ -72,6 +76,7 @@ export function PlanSteps({ compared }: { readonly compared: ComparedStates }): 
       <p className={styles['note']}>
         {t('plan.description', { name: say(comparison.before.name) })}
       </p>
+      <ChangeRunningVersionButton comparison={comparison} versions={versions} />
       {isList && <p className={styles['note']}>{say(message(fromList))}</p>}
       {error === null ? (
         <PlanView from={from} plan={plan} dead={dead} onDead={setDead} />
@@ -86,7 +91,10 @@ export function PlanSteps({ compared }: { readonly compared: ComparedStates }): 
           </Button>
           <Button
             icon={Copy}
-            onClick={() => copy(planReport(plan, names, language), message(copied))}
+            onClick={() => {
+              copy(planReport(plan, names, language), message(copied));
+              versions.keepPlanTarget(to);
+            }}
           >
             {t('copy')}
           </Button>

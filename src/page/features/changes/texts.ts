@@ -53,6 +53,7 @@ export const texts = {
     note: { en: 'Note', as: 'remark' },
     optional: 'optional',
     exported: 'Exported on {date}',
+    planTarget: 'Target of a plan',
     firstName: 'Version {number}',
     edit: 'Rename, download or delete the version',
     wasDeleted: '“{name}” was deleted.',
@@ -61,6 +62,10 @@ export const texts = {
     delete: 'Delete',
     unreadable: 'The versions cannot be read ({error}). The design itself is not affected.',
     unchanged: 'The version could not be changed ({error}). Nothing was lost. Try again.',
+    answerNotKept:
+      'Your answer could not be saved in this browser ({error}). Next time, check the version under “From”.',
+    targetNotKept:
+      'The plan’s target could not be saved as a version ({error}). Save the design to a file, and start your next plan from that file.',
     tooMany:
       'This design already has {count} {count|version|versions}. Delete {count|it|one} first.',
     notKept:
@@ -69,9 +74,11 @@ export const texts = {
   plan: {
     chooseRunning:
       'Under “From”, choose the design that runs today: a version, another design or a file.',
-    whichRuns: 'Which version runs today?',
+    whichRuns: 'Which version is your cluster running?',
     whichRunsText:
-      'The steps start from that version. If it is none of these, choose it under “From”.',
+      'The plan starts from that version. Quorate remembers your answer until you save or download a different one. If it is not listed, choose a file or another design under “From”.',
+    lastAnswer: 'your last answer',
+    changeRunning: 'Change the running version',
     description: 'These steps assume that your cluster matches “{name}”.',
     download: 'Download steps and files',
     downloading: 'Writing files…',

@@ -3,6 +3,7 @@ import type { Topology } from '../../../design/model/topology.ts';
 import { newVersion } from '../../platform/storage/new-version.ts';
 import { useDateTimeFormat } from '../../platform/react/use-date-time-format.ts';
 import { useDocument, useText } from '../../platform/react/workspace.tsx';
+import { saveExportAsVersion } from '../../platform/storage/save-export-as-version.ts';
 import { storageErrorMessage } from '../../platform/storage/storage-fault.ts';
 import {
   TooManyVersionsError,
@@ -26,6 +27,10 @@ export interface Versions {
   /** Saves a state as a version. Resolves to an error message or, on success, to null. */
   readonly keep: (topology: Topology, words: Words) => Promise<string | null>;
   readonly describe: (version: StoredVersion, words: Words) => void;
+  /** Remembers that the cluster runs `version`, and no other one of `list`. */
+  readonly setRunning: (version: StoredVersion) => void;
+  /** Saves the target of a plan that was downloaded or copied, because it may be running next time. */
+  readonly keepPlanTarget: (topology: Topology) => void;
   readonly remove: (version: StoredVersion) => void;
   /** Restores a deleted version. */
   readonly putBack: (version: StoredVersion) => void;
@@ -53,11 +58,14 @@ export function useVersions(storage: VersionStorage): Versions {
     );
   }, [storage, designId, t, say, time]);
   useEffect(() => void reload(), [reload]);
-  const reloadAfter = (made: Promise<void>): void => {
+  const reloadAfter = (
+    made: Promise<void>,
+    failure: 'unchanged' | 'answerNotKept' | 'targetNotKept' = 'unchanged',
+  ): void => {
     setProblem(null);
     void made
       .catch((error: unknown) =>
-        setProblem(t('version.unchanged', { error: say(storageErrorMessage(error)) })),
+        setProblem(t(`version.${failure}`, { error: say(storageErrorMessage(error)) })),
       )
       .then(reload);
   };
@@ -77,6 +85,12 @@ export function useVersions(storage: VersionStorage): Versions {
     problem,
     keep: saveVersion,
     describe: ({ id }, words) => reloadAfter(storage.describe(id, words)),
+    setRunning: (version) => reloadAfter(storage.setRunning(version, list ?? []), 'answerNotKept'),
+    keepPlanTarget: (topology) =>
+      reloadAfter(
+        saveExportAsVersion(storage, designId, topology, t('version.planTarget')),
+        'targetNotKept',
+      ),
     remove: ({ id }) => reloadAfter(storage.remove(id)),
     putBack: (version) => reloadAfter(storage.add(version)),
   };

@@ -19,39 +19,41 @@ export function pastedVersion(
   return { ...version, id: `${importedPrefix}${version.id}` };
 }
 
-/**
- * Returns the version that most likely describes the running cluster: the newest import, paste or
- * export. If there is an import, exports equal to `design` are skipped, because people download a
- * repaired design before they plan the change.
- *
- * @param versions newest first
- */
-export function likelyRunningVersion(
-  versions: readonly StoredVersion[],
-  design: Topology,
-): StoredVersion | undefined {
-  const candidates = versions.filter((each) => isImported(each) || each.origin === 'export');
-  if (!candidates.some(isImported)) return candidates[0];
-  return candidates.find(
-    (each) => isImported(each) || hashOfVersion(each) !== shortTopologyHash(design),
-  );
+/** The versions that the cluster may run: imports, exports, the user's own, and the last answer. */
+export function runningCandidates(versions: readonly StoredVersion[]): StoredVersion[] {
+  return versions.filter(({ origin, isRunning }) => origin !== 'restore' || isRunning === true);
 }
 
 /**
- * Returns the versions that may run instead of `likely`: those that the user has saved since, and
- * that differ from `design`. A saved version can also be an idea that never ran, so a plan must ask.
+ * The version that the cluster is known to run: the user's answer, or else an import or a pasted
+ * list. A download or a saved version proves nothing, because it may never have been deployed.
+ * Undefined if a candidate that the user has not ruled out differs from it, and a plan must ask.
+ * Times play no part, so the order of these events cannot change the result.
+ */
+export function knownRunningVersion(versions: readonly StoredVersion[]): StoredVersion | undefined {
+  const possible = runningCandidates(versions).filter(({ isRunning }) => isRunning !== false);
+  const known = possible.find(({ isRunning }) => isRunning) ?? possible.find(isImported);
+  if (known === undefined) return undefined;
+  const hash = hashOfVersion(known);
+  return possible.every((each) => each === known || hashOfVersion(each) === hash)
+    ? known
+    : undefined;
+}
+
+/**
+ * The version with which a comparison opens: the running one, or else the newest that differs from
+ * `design`.
  *
  * @param versions newest first
  */
-export function rivalVersions(
+export function versionToCompare(
   versions: readonly StoredVersion[],
-  likely: StoredVersion,
   design: Topology,
-): StoredVersion[] {
-  const saved = versions
-    .slice(0, versions.indexOf(likely))
-    .filter((each) => each.origin === 'user' && !isImported(each));
-  if (saved.length === 0) return [];
-  const known = new Set([shortTopologyHash(design), hashOfVersion(likely)]);
-  return saved.filter((each) => !known.has(hashOfVersion(each)));
+): StoredVersion | undefined {
+  const hash = shortTopologyHash(design);
+  return (
+    knownRunningVersion(versions) ??
+    versions.find((each) => hashOfVersion(each) !== hash) ??
+    versions[0]
+  );
 }

@@ -3,8 +3,8 @@ import { lazyDatabase } from './database.ts';
 
 /**
  * - `user`: saved by the user, or by an import or a pasted list.
- * - `restore`: saved automatically before the design is replaced.
- * - `export`: saved by a download of the zip, and named by its date until it is renamed.
+ * - `restore`: saved automatically before the design is replaced, or from its undo history.
+ * - `export`: saved by a download of the zip or of a plan. Without a name, it is named by its date.
  */
 export type VersionOrigin = 'user' | 'restore' | 'export';
 
@@ -19,11 +19,13 @@ export interface StoredVersion {
   readonly origin: VersionOrigin;
   /** The document as `writeDocument` prints it. */
   readonly text: string;
+  /** The user's last answer to whether the cluster runs this version. Absent if it is newer than that. */
+  readonly isRunning?: boolean;
 }
 
 /**
  * Versions stored per design. At the limit, a manual save is refused. An automatic one replaces the
- * oldest of its origin.
+ * oldest of its origin, except the running one.
  */
 export const versionLimits = { byHand: 50, automatic: 10 } as const;
 
@@ -44,6 +46,8 @@ export interface VersionStorage {
    */
   add(version: StoredVersion): Promise<void>;
   describe(id: string, words: Pick<StoredVersion, 'name' | 'note'>): Promise<void>;
+  /** Stores that the cluster runs `running`, and none of the other `offered` versions. */
+  setRunning(running: StoredVersion, offered: readonly StoredVersion[]): Promise<void>;
   remove(id: string): Promise<void>;
 }
 
@@ -96,6 +100,15 @@ export function openVersionStorage(name = 'quorate-versions'): VersionStorage {
         transaction.done,
       ]);
     },
+    async setRunning(running, offered) {
+      const transaction = (await database()).transaction('versions', 'readwrite');
+      const { store } = transaction;
+      const stored = await store.index('designId').getAll(running.designId);
+      await Promise.all([
+        ...answeredVersions(stored, running, offered).map((version) => store.put(version)),
+        transaction.done,
+      ]);
+    },
     async remove(id) {
       await (await database()).delete('versions', id);
     },
@@ -118,5 +131,29 @@ export function versionsToDelete(
     others.filter(({ id, origin }) => id !== version.id && origin === version.origin),
   );
   if (byHand) return alike.length >= versionLimits.byHand ? undefined : [];
-  return alike.slice(versionLimits.automatic - 1);
+  return alike.slice(versionLimits.automatic - 1).filter(({ isRunning }) => isRunning !== true);
+}
+
+/**
+ * The records that `setRunning` writes. A version that another tab saved in the meantime was not
+ * offered, so it stays without an answer.
+ */
+export function answeredVersions(
+  stored: readonly StoredVersion[],
+  running: StoredVersion,
+  offered: readonly StoredVersion[],
+): StoredVersion[] {
+  // A repeated import keeps its id.
+  const isSame = (a: StoredVersion, b: StoredVersion): boolean =>
+    a.id === b.id && a.savedAt === b.savedAt;
+  const rejected = stored.filter(
+    (each) =>
+      !isSame(each, running) &&
+      (each.isRunning === true || offered.some((other) => isSame(each, other))),
+  );
+  const chosen = stored.find(({ id }) => id === running.id) ?? running;
+  return [
+    ...rejected.map((each) => ({ ...each, isRunning: false })),
+    ...(isSame(chosen, running) ? [{ ...chosen, isRunning: true }] : []),
+  ];
 }
