@@ -74,15 +74,16 @@ export function ComparisonSidePicker(props: {
     const next = { before, after, tab, unconfirmed, ...more, [side]: aligned(state) };
     session.getState().compare(next);
   };
-  const loadSource = async (
+  const loadSource = (
     side: Side,
     { id, name, read }: ComparisonSource,
     more?: Partial<ShownComparison>,
-  ): Promise<void> => {
-    const reading = await read();
-    if (reading.ok) setSide(side, { id, name, topology: reading.topology }, more);
-    else setProblem(reading.message);
-  };
+  ): Promise<void> =>
+    read().then((reading) =>
+      reading.ok
+        ? setSide(side, { id, name, topology: reading.topology }, more)
+        : setProblem(reading.message),
+    );
   const addFiles = async (side: Side): Promise<void> => {
     const chosen = await places.chooseFiles(document.getState().topology);
     if (chosen?.ok === false) setProblem(chosen.message);

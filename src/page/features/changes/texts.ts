@@ -78,7 +78,7 @@ export const texts = {
     whichRunsText:
       'The plan starts from that version. Quorate remembers your answer until you save or download a different one. If it is not listed, choose a file or another design under “From”.',
     lastAnswer: 'your last answer',
-    changeRunning: 'Change the running version',
+    changeRunning: 'Start from another version',
     description: 'These steps assume that your cluster matches “{name}”.',
     download: 'Download steps and files',
     downloading: 'Writing files…',

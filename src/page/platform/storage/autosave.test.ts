@@ -1,119 +1,22 @@
 // @vitest-environment jsdom
-import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Command } from '../../../design/commands/command.ts';
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { emptyTopology } from '../../../design/model/topology.ts';
 import { writeDocument } from '../../../design/persistence/write-document.ts';
-import { createDocumentStore, type DocumentStore } from '../../store/document-store.ts';
-import { autosaveDelay, retryDelay, startAutosave, type Autosave } from './autosave.ts';
-import type { DesignStorage } from './design-storage.ts';
-import { readStoredDesign, type StoredDesign } from './stored-design.ts';
-import { recoverDesign, type UnsavedDesign } from './unsaved-designs.ts';
-
-/** The storage of one browser, shared by several pages. */
-class Shared {
-  readonly records = new Map<string, StoredDesign>();
-  readonly #pages: ((id: string) => void)[] = [];
-  readonly #stash: UnsavedDesign[] = [];
-  #copies = 0;
-  full = false;
-
-  page({ deaf = false } = {}): DesignStorage {
-    const own: ((id: string) => void)[] = [];
-    const put = (design: StoredDesign): void => {
-      if (this.full) throw new DOMException('full', 'QuotaExceededError');
-      this.records.set(design.id, design);
-      for (const listener of this.#pages) if (!own.includes(listener)) listener(design.id);
-    };
-    const storage: Partial<DesignStorage> = {
-      save: async (design, over) => {
-        await Promise.resolve();
-        const kept = this.records.get(design.id);
-        if (kept !== undefined && kept.text !== design.text && !over.has(kept.text)) return kept;
-        put(design);
-        return undefined;
-      },
-      saveAtOnce: (design) => Promise.resolve(put(design)),
-      canSaveAtOnce: () => !this.full,
-      saveLater: (design, over) => {
-        this.#stash.push({ key: `copy ${(this.#copies += 1)}`, design, over: [...over] });
-        return storage.recover!();
-      },
-      recover: async () => {
-        await Promise.resolve();
-        while (this.#stash[0] !== undefined) {
-          const design = recoverDesign(this.#stash[0], this.records.get(this.#stash[0].design.id));
-          if (design !== undefined) put(design);
-          this.#stash.shift();
-        }
-      },
-      change: (id, make) => Promise.resolve(put(make(this.records.get(id)!))),
-      remove: ([id = '']) => {
-        this.records.delete(id);
-        for (const listener of this.#pages) if (!own.includes(listener)) listener(id);
-        return Promise.resolve();
-      },
-      load: (id) => Promise.resolve(this.records.get(id)),
-      onChange: (listener) => {
-        own.push(listener);
-        if (!deaf) this.#pages.push(listener);
-        return () => undefined;
-      },
-    };
-    return storage as DesignStorage;
-  }
-
-  names(): string[] {
-    return [...this.records.values()].map(({ name }) => name).toSorted();
-  }
-}
-
-interface Page {
-  readonly store: DocumentStore;
-  readonly autosave: Autosave;
-  readonly states: string[];
-  readonly parted: string[];
-  readonly removed: boolean[];
-  followed: number;
-}
-
-const rename = (name: string): Command => ({
-  type: 'update-settings',
-  part: 'metadata',
-  patch: { name },
-});
-const pages: Page[] = [];
-
-function openAutosavingPage(storage: DesignStorage, id = 'one', name = 'start'): Page {
-  const store = createDocumentStore(id, emptyTopology(name));
-  const states: string[] = [];
-  const parted: string[] = [];
-  const removed: boolean[] = [];
-  const autosave = startAutosave(
-    store,
-    storage,
-    {
-      onState: (state) => states.push(state),
-      onFollowed: () => (page.followed += 1),
-      onRemoved: (forGood) => removed.push(forGood),
-      onLeftUnsaved: () => states.push('left unsaved'),
-      onParted: ({ name: theirs }) => parted.push(theirs),
-    },
-    () => 1,
-  );
-  const page: Page = { store, autosave, states, parted, removed, followed: 0 };
-  pages.push(page);
-  return page;
-}
-
-const nameOf = ({ store }: Page): string => store.getState().topology.metadata.name;
-const edit = ({ store }: Page, name: string): void => void store.getState().dispatch(rename(name));
-const waitForAutosave = (): Promise<unknown> => vi.advanceTimersByTimeAsync(autosaveDelay);
+import { autosaveDelay, retryDelay } from './autosave.ts';
+import { readStoredDesign } from './stored-design.ts';
+import {
+  closePages,
+  edit,
+  nameOf,
+  openAutosavingPage,
+  Shared,
+  waitForAutosave,
+} from './testing/autosaving-pages.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {
-  for (const { autosave } of pages.splice(0)) autosave.dispose();
+  closePages();
   vi.useRealTimers();
 });
 
@@ -395,40 +298,6 @@ describe('two tabs with the same design', () => {
     b.store.getState().open('two', emptyTopology('next'));
     await waitForAutosave();
     expect(shared.names()).toEqual(['by a', 'by b', 'next']);
-  });
-
-  it('store every edit in the end, whenever the storage is full', async () => {
-    const tab = fc.constantFrom(0, 1);
-    const event = fc.oneof(
-      { weight: 3, arbitrary: fc.record({ edits: tab }) },
-      { weight: 1, arbitrary: fc.record({ leaves: tab }) },
-      { weight: 2, arbitrary: fc.record({ full: fc.boolean() }) },
-      { weight: 3, arbitrary: fc.record({ waits: fc.constantFrom(0, autosaveDelay, retryDelay) }) },
-    );
-    await fc.assert(
-      fc.asyncProperty(fc.array(event, { minLength: 4, maxLength: 16 }), async (events) => {
-        const shared = new Shared();
-        const tabs = [openAutosavingPage(shared.page()), openAutosavingPage(shared.page())];
-        const marks: string[] = [];
-        for (const [at, each] of events.entries()) {
-          if ('full' in each) shared.full = each.full;
-          else if ('waits' in each) await vi.advanceTimersByTimeAsync(each.waits);
-          else if ('edits' in each) {
-            // Each edit adds a mark to the name, so a name shows all the edits that it contains.
-            marks.push(`(${at})`);
-            edit(tabs[each.edits]!, `${nameOf(tabs[each.edits]!)}(${at})`);
-          } else if (tabs[each.leaves]!.states.at(-1) !== 'failed') {
-            // While saving fails, `mayLeaveDesign` asks first.
-            tabs[each.leaves]!.store.getState().open(`other ${at}`, emptyTopology('other'));
-          }
-        }
-        shared.full = false;
-        await vi.advanceTimersByTimeAsync(2 * retryDelay);
-        for (const { autosave } of pages.splice(0)) autosave.dispose();
-        expect(marks.filter((mark) => !shared.names().join().includes(mark))).toEqual([]);
-      }),
-      { numRuns: Math.max(300, fc.readConfigureGlobal().numRuns ?? 0) },
-    );
   });
 
   it('report a deletion in the other tab, which the next edit reverts', async () => {

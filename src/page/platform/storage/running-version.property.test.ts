@@ -70,17 +70,18 @@ it('starts each plan from the running cluster or asks, and never asks twice in a
       let open = designs[0]!;
       /** What the hosts really run. Quorate sees no deployment. */
       let running = open.metadata.name;
+      const plan = (): void => {
+        const known = knownRunningVersion(versions.all);
+        (known === undefined ? asked : silent)(story);
+        expect([undefined, running]).toContain(known && nameIn(known));
+        if (known !== undefined) return;
+        const answer = runningCandidates(versions.all).find((each) => nameIn(each) === running);
+        if (answer !== undefined) versions.setRunning(answer, versions.all);
+        expect(knownRunningVersion(versions.all)?.id).toBe(answer?.id);
+      };
       for (const event of story) {
-        if (event === 'plan') {
-          const known = knownRunningVersion(versions.all);
-          (known === undefined ? asked : silent)(story);
-          expect([undefined, running]).toContain(known && nameIn(known));
-          if (known !== undefined) continue;
-          const answer = runningCandidates(versions.all).find((each) => nameIn(each) === running);
-          if (answer === undefined) continue;
-          versions.setRunning(answer, versions.all);
-          expect(knownRunningVersion(versions.all)?.id).toBe(answer.id);
-        } else if ('edit' in event) open = event.edit;
+        if (event === 'plan') plan();
+        else if ('edit' in event) open = event.edit;
         else {
           await saves[event.save](versions, open);
           // An import or a pasted list describes the cluster as it is.
