@@ -5,8 +5,8 @@ import { emptyTopology } from '../../../design/model/topology.ts';
 import { autosaveDelay, retryDelay } from './autosave.ts';
 import {
   closePages,
-  edit,
-  nameOf,
+  renameIn,
+  designNameIn,
   openAutosavingPage,
   Shared,
 } from './testing/autosaving-pages.ts';
@@ -36,7 +36,7 @@ it('stores every edit of two tabs in the end, whenever the storage is full', asy
         else if ('edits' in each) {
           // Each edit adds a mark to the name, so a name shows all the edits that it contains.
           marks.push(`(${at})`);
-          edit(tabs[each.edits]!, `${nameOf(tabs[each.edits]!)}(${at})`);
+          renameIn(tabs[each.edits]!, `${designNameIn(tabs[each.edits]!)}(${at})`);
         } else if (tabs[each.leaves]!.states.at(-1) !== 'failed') {
           // While saving fails, `mayLeaveDesign` asks first.
           tabs[each.leaves]!.store.getState().open(`other ${at}`, emptyTopology('other'));

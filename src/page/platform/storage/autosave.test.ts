@@ -7,8 +7,8 @@ import { autosaveDelay, retryDelay } from './autosave.ts';
 import { readStoredDesign } from './stored-design.ts';
 import {
   closePages,
-  edit,
-  nameOf,
+  renameIn,
+  designNameIn,
   openAutosavingPage,
   Shared,
   waitForAutosave,
@@ -24,18 +24,18 @@ describe('one tab', () => {
   it('saves the first edit at once, the following ones after a pause, and later ones over them', async () => {
     const shared = new Shared();
     const page = openAutosavingPage(shared.page());
-    edit(page, 'first');
+    renameIn(page, 'first');
     await vi.advanceTimersByTimeAsync(0);
     expect(shared.names()).toEqual(['first']);
-    edit(page, 'fir');
+    renameIn(page, 'fir');
     await vi.advanceTimersByTimeAsync(autosaveDelay / 2);
     expect(shared.names()).toEqual(['first']);
     await waitForAutosave();
     expect(shared.names()).toEqual(['fir']);
-    edit(page, 'second');
+    renameIn(page, 'second');
     // Two overlapping writes from one page must not count as a conflict.
     const first = page.autosave.flush();
-    edit(page, 'third');
+    renameIn(page, 'third');
     await Promise.all([first, page.autosave.flush()]);
     expect(shared.names()).toEqual(['third']);
     expect(page.parted).toEqual([]);
@@ -46,11 +46,11 @@ describe('one tab', () => {
     const shared = new Shared();
     const page = openAutosavingPage(shared.page());
     shared.full = true;
-    edit(page, 'lost?');
+    renameIn(page, 'lost?');
     await waitForAutosave();
     expect(page.states.at(-1)).toBe('failed');
     shared.full = false;
-    edit(page, 'kept');
+    renameIn(page, 'kept');
     await waitForAutosave();
     expect(shared.names()).toEqual(['kept']);
     expect([page.states.at(-1), page.parted]).toEqual(['saved', []]);
@@ -60,7 +60,7 @@ describe('one tab', () => {
     const shared = new Shared();
     const page = openAutosavingPage(shared.page());
     shared.full = true;
-    edit(page, 'waiting');
+    renameIn(page, 'waiting');
     await vi.advanceTimersByTimeAsync(3 * retryDelay);
     expect(page.states.at(-1)).toBe('failed');
     shared.full = false;
@@ -74,14 +74,14 @@ describe('one tab', () => {
     const shared = new Shared();
     const page = openAutosavingPage(shared.page());
     const { losesEdits } = page.autosave;
-    edit(page, 'pending');
+    renameIn(page, 'pending');
     expect(losesEdits()).toBe(false);
     shared.full = true;
     expect(losesEdits()).toBe(true);
     await waitForAutosave();
     expect(losesEdits()).toBe(true);
     shared.full = false;
-    edit(page, 'saved');
+    renameIn(page, 'saved');
     await waitForAutosave();
     expect(losesEdits()).toBe(false);
   });
@@ -98,9 +98,9 @@ describe('one tab', () => {
   it('saves at once when the page closes, including pending edits', () => {
     const shared = new Shared();
     const page = openAutosavingPage(shared.page());
-    edit(page, 'edited');
+    renameIn(page, 'edited');
     void page.autosave.flush();
-    edit(page, 'and left');
+    renameIn(page, 'and left');
     dispatchEvent(new Event('pagehide'));
     expect(shared.names()).toEqual(['and left']);
   });
@@ -109,9 +109,9 @@ describe('one tab', () => {
     const shared = new Shared();
     const page = openAutosavingPage(shared.page());
     shared.full = true;
-    edit(page, 'first');
+    renameIn(page, 'first');
     await waitForAutosave();
-    edit(page, 'second');
+    renameIn(page, 'second');
     expect(page.states.at(-1)).toBe('failed');
     await waitForAutosave();
     shared.full = false;
@@ -123,7 +123,7 @@ describe('one tab', () => {
     const shared = new Shared();
     const page = openAutosavingPage(shared.page());
     shared.full = true;
-    edit(page, 'left');
+    renameIn(page, 'left');
     page.store.getState().open('two', emptyTopology('next'));
     await waitForAutosave();
     expect(page.states).toContain('left unsaved');
@@ -136,7 +136,7 @@ describe('one tab', () => {
     const shared = new Shared();
     const page = openAutosavingPage(shared.page());
     const field = document.body.appendChild(document.createElement('input'));
-    field.addEventListener('blur', () => edit(page, 'typed'));
+    field.addEventListener('blur', () => renameIn(page, 'typed'));
     field.focus();
     dispatchEvent(new Event('pagehide'));
     field.remove();
@@ -146,7 +146,7 @@ describe('one tab', () => {
   it('saves the last edit of a design before another one is opened', async () => {
     const shared = new Shared();
     const page = openAutosavingPage(shared.page());
-    edit(page, 'left');
+    renameIn(page, 'left');
     page.store.getState().open('two', emptyTopology('next'));
     await waitForAutosave();
     expect(shared.names()).toEqual(['left', 'next']);
@@ -161,7 +161,7 @@ describe('one tab', () => {
     page.store.getState().open('newer', blankTopology());
     dispatchEvent(new Event('pagehide'));
     expect(shared.names()).toEqual([]);
-    edit(page, 'named');
+    renameIn(page, 'named');
     page.store.getState().undo();
     await waitForAutosave();
     expect(shared.names()).toEqual(['untitled']);
@@ -175,7 +175,7 @@ describe('one tab', () => {
     const reading = await readStoredDesign(stored);
     const page = openAutosavingPage(shared.page(), 'two');
     if (reading.ok) page.store.getState().open('one', reading.topology);
-    edit(page, 'edited');
+    renameIn(page, 'edited');
     await waitForAutosave();
     expect([shared.names(), page.parted]).toEqual([['edited'], []]);
   });
@@ -183,9 +183,9 @@ describe('one tab', () => {
   it('continues when the browser restores the closed page', async () => {
     const shared = new Shared();
     const page = openAutosavingPage(shared.page());
-    edit(page, 'left');
+    renameIn(page, 'left');
     dispatchEvent(new Event('pagehide'));
-    edit(page, 'back');
+    renameIn(page, 'back');
     await waitForAutosave();
     expect([shared.names(), page.parted]).toEqual([['back'], []]);
   });
@@ -195,19 +195,19 @@ describe('two tabs with the same design', () => {
   it('follow each other while only one is edited', async () => {
     const shared = new Shared();
     const [a, b] = [openAutosavingPage(shared.page()), openAutosavingPage(shared.page())];
-    edit(a, 'by a');
+    renameIn(a, 'by a');
     await waitForAutosave();
-    expect([nameOf(b), b.followed]).toEqual(['by a', 1]);
-    edit(a, 'by a again');
+    expect([designNameIn(b), b.followed]).toEqual(['by a', 1]);
+    renameIn(a, 'by a again');
     await waitForAutosave();
     // The other tab's changes can be undone here as one step, even after that tab was closed.
     expect(b.store.getState().history.past).toHaveLength(1);
     b.store.getState().undo();
     await waitForAutosave();
-    expect([nameOf(a), nameOf(b)]).toEqual(['start', 'start']);
-    edit(b, 'by b');
+    expect([designNameIn(a), designNameIn(b)]).toEqual(['start', 'start']);
+    renameIn(b, 'by b');
     await waitForAutosave();
-    expect([nameOf(a), a.followed]).toEqual(['by b', 2]);
+    expect([designNameIn(a), a.followed]).toEqual(['by b', 2]);
     // A change from another tab is not saved again, or the tabs would trigger each other forever.
     await waitForAutosave();
     expect([a.followed, b.followed, shared.records.size]).toEqual([2, 2, 1]);
@@ -216,17 +216,17 @@ describe('two tabs with the same design', () => {
   it('keep both states if both are edited at once', async () => {
     const shared = new Shared();
     const [a, b] = [openAutosavingPage(shared.page()), openAutosavingPage(shared.page())];
-    edit(a, 'by a');
-    edit(b, 'by b');
+    renameIn(a, 'by a');
+    renameIn(b, 'by b');
     await waitForAutosave();
     expect(shared.names()).toEqual(['by a', 'by b']);
-    expect([nameOf(a), nameOf(b)]).toEqual(['by a', 'by b']);
+    expect([designNameIn(a), designNameIn(b)]).toEqual(['by a', 'by b']);
     expect([a.parted, b.parted]).toEqual([[], ['by a']]);
     expect(b.store.getState().designId).not.toBe('one');
     expect(b.store.getState().history.past).toHaveLength(1);
     // From now on they are two designs.
-    edit(a, 'a again');
-    edit(b, 'b again');
+    renameIn(a, 'a again');
+    renameIn(b, 'b again');
     await waitForAutosave();
     expect(shared.names()).toEqual(['a again', 'b again']);
   });
@@ -237,10 +237,10 @@ describe('two tabs with the same design', () => {
       openAutosavingPage(shared.page()),
       openAutosavingPage(shared.page({ deaf: true })),
     ];
-    edit(a, 'by a');
+    renameIn(a, 'by a');
     await waitForAutosave();
-    expect(nameOf(b)).toBe('start');
-    edit(b, 'by b');
+    expect(designNameIn(b)).toBe('start');
+    renameIn(b, 'by b');
     await waitForAutosave();
     expect(shared.names()).toEqual(['by a', 'by b']);
     expect(b.parted).toEqual(['by a']);
@@ -250,13 +250,17 @@ describe('two tabs with the same design', () => {
     const shared = new Shared();
     const [a, b] = [openAutosavingPage(shared.page()), openAutosavingPage(shared.page())];
     shared.full = true;
-    edit(a, 'by a');
+    renameIn(a, 'by a');
     await waitForAutosave();
-    edit(b, 'by b');
+    renameIn(b, 'by b');
     await waitForAutosave();
     shared.full = false;
     await vi.advanceTimersByTimeAsync(retryDelay);
-    expect([nameOf(a), nameOf(b), shared.names()]).toEqual(['by a', 'by b', ['by a', 'by b']]);
+    expect([designNameIn(a), designNameIn(b), shared.names()]).toEqual([
+      'by a',
+      'by b',
+      ['by a', 'by b'],
+    ]);
     expect([a.parted, b.parted]).toEqual([[], ['by a']]);
   });
 
@@ -267,9 +271,9 @@ describe('two tabs with the same design', () => {
     b.store.getState().open('one', emptyTopology('start'));
     await waitForAutosave();
     shared.full = false;
-    edit(a, 'by a');
+    renameIn(a, 'by a');
     await vi.advanceTimersByTimeAsync(retryDelay);
-    expect([nameOf(b), b.states.at(-1), shared.names()]).toEqual(['by a', 'saved', ['by a']]);
+    expect([designNameIn(b), b.states.at(-1), shared.names()]).toEqual(['by a', 'saved', ['by a']]);
   });
 
   it('report a conflict only after its copy is saved', async () => {
@@ -278,10 +282,10 @@ describe('two tabs with the same design', () => {
       openAutosavingPage(shared.page()),
       openAutosavingPage(shared.page({ deaf: true })),
     ];
-    edit(a, 'by a');
+    renameIn(a, 'by a');
     await waitForAutosave();
     shared.full = true;
-    edit(b, 'by b');
+    renameIn(b, 'by b');
     await waitForAutosave();
     expect([b.parted, b.states.at(-1)]).toEqual([[], 'failed']);
     shared.full = false;
@@ -292,8 +296,8 @@ describe('two tabs with the same design', () => {
   it('keep both states if one opens another design right after its edit', async () => {
     const shared = new Shared();
     const [a, b] = [openAutosavingPage(shared.page()), openAutosavingPage(shared.page())];
-    edit(a, 'by a');
-    edit(b, 'by b');
+    renameIn(a, 'by a');
+    renameIn(b, 'by b');
     void a.autosave.flush();
     b.store.getState().open('two', emptyTopology('next'));
     await waitForAutosave();
@@ -303,18 +307,18 @@ describe('two tabs with the same design', () => {
   it('report a deletion in the other tab, which the next edit reverts', async () => {
     const shared = new Shared();
     const [page, other] = [openAutosavingPage(shared.page()), shared.page()];
-    edit(page, 'mine');
+    renameIn(page, 'mine');
     await waitForAutosave();
     await other.change('one', (design) => ({ ...design, trashedAt: 1 }));
     await waitForAutosave();
-    expect([nameOf(page), page.removed]).toEqual(['mine', [false]]);
-    edit(page, 'back');
+    expect([designNameIn(page), page.removed]).toEqual(['mine', [false]]);
+    renameIn(page, 'back');
     await waitForAutosave();
     expect(shared.records.get('one')).not.toHaveProperty('trashedAt');
     await other.remove(['one']);
     await waitForAutosave();
     expect(page.removed).toEqual([false, true]);
-    edit(page, 'back again');
+    renameIn(page, 'back again');
     await waitForAutosave();
     expect([shared.names(), page.parted]).toEqual([['back again'], []]);
   });
@@ -322,7 +326,7 @@ describe('two tabs with the same design', () => {
   it('ignore the deletion of a design that is no longer open', async () => {
     const shared = new Shared();
     const [page, other] = [openAutosavingPage(shared.page()), shared.page()];
-    edit(page, 'mine');
+    renameIn(page, 'mine');
     await waitForAutosave();
     // The design is trashed and this page opens another one before it learns of that.
     void other.change('one', (design) => ({ ...design, trashedAt: 1 }));
@@ -337,8 +341,8 @@ describe('two tabs with the same design', () => {
       openAutosavingPage(shared.page()),
       openAutosavingPage(shared.page(), 'two', 'other'),
     ];
-    edit(a, 'by a');
+    renameIn(a, 'by a');
     await waitForAutosave();
-    expect([nameOf(b), b.followed]).toEqual(['other', 0]);
+    expect([designNameIn(b), b.followed]).toEqual(['other', 0]);
   });
 });

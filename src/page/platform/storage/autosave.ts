@@ -1,6 +1,10 @@
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { serialiseForStorage } from '../../../design/persistence/own-text.ts';
-import { wasEdited, type DocumentState, type DocumentStore } from '../../store/document-store.ts';
+import {
+  hasUndoOrRedo,
+  type DocumentState,
+  type DocumentStore,
+} from '../../store/document-store.ts';
 import type { DesignStorage } from './design-storage.ts';
 import { newId } from './new-id.ts';
 import { isStorageFull } from './storage-fault.ts';
@@ -95,7 +99,7 @@ export function startAutosave(
   });
   /** Whether to skip saving: the design is read-only, or blank and never edited. */
   const isUntouched = (state: DocumentState, { text }: StoredDesign): boolean =>
-    state.readOnly || (text === blankText && !wasEdited(state));
+    state.readOnly || (text === blankText && !hasUndoOrRedo(state));
   const isSaving = (): boolean => timer !== undefined || inFlight > 0;
   const stopTimer = (): void => {
     clearTimeout(timer);
@@ -127,7 +131,8 @@ export function startAutosave(
     if (isSaved) recoverLeftDesigns();
     if (documentStore.getState().designId !== state.designId) {
       // After a conflict, the open copy has these edits.
-      if (!isSaved && wasEdited(state) && !copied.has(texts)) await saveLeftDesign(mine, expected);
+      if (!isSaved && hasUndoOrRedo(state) && !copied.has(texts))
+        await saveLeftDesign(mine, expected);
     } else if ('error' in result) {
       failed = true;
       onState('failed', result.error);
@@ -227,7 +232,7 @@ export function startAutosave(
   document.addEventListener('visibilitychange', onHide);
   const losesEdits = (): boolean => {
     const state = documentStore.getState();
-    if (!wasEdited(state)) return false;
+    if (!hasUndoOrRedo(state)) return false;
     return failed || (isSaving() && !storage.canSaveAtOnce(recordOf(state), known));
   };
   return {

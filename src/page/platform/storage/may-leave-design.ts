@@ -1,6 +1,6 @@
 import { message, renderMessage, type Localized } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { wasEdited, type DocumentStore } from '../../store/document-store.ts';
+import { hasUndoOrRedo, type DocumentStore } from '../../store/document-store.ts';
 import type { SessionStore } from '../../store/session-store.ts';
 
 const question: Localized = {
@@ -14,7 +14,7 @@ let givenUp: Topology | undefined;
 export function mayLeaveDesign(document: DocumentStore, session: SessionStore): boolean {
   const { topology } = document.getState();
   const { saveState, inFile, language } = session.getState();
-  if (saveState !== 'failed' || !wasEdited(document.getState())) return true;
+  if (saveState !== 'failed' || !hasUndoOrRedo(document.getState())) return true;
   if (topology === inFile || topology === givenUp) return true;
   // The browser's own dialog blocks, so the caller goes on or stops as a whole.
   if (confirm(renderMessage(message(question), language))) givenUp = topology;

@@ -74,7 +74,7 @@ interface Page {
   followed: number;
 }
 
-const rename = (name: string): Command => ({
+const renameCommand = (name: string): Command => ({
   type: 'update-settings',
   part: 'metadata',
   patch: { name },
@@ -103,9 +103,9 @@ export function openAutosavingPage(storage: DesignStorage, id = 'one', name = 's
   return page;
 }
 
-export const nameOf = ({ store }: Page): string => store.getState().topology.metadata.name;
-export const edit = ({ store }: Page, name: string): void =>
-  void store.getState().dispatch(rename(name));
+export const designNameIn = ({ store }: Page): string => store.getState().topology.metadata.name;
+export const renameIn = ({ store }: Page, name: string): void =>
+  void store.getState().dispatch(renameCommand(name));
 export const waitForAutosave = (): Promise<unknown> => vi.advanceTimersByTimeAsync(autosaveDelay);
 
 export function closePages(): void {
