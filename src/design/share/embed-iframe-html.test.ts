@@ -18,6 +18,11 @@ describe('embed code', () => {
     );
   });
 
+  it('can be dark for every reader', () => {
+    const code = embedIframeHtml({ base, word: 'picture1:abc', name: 'prod', isDark: true });
+    expect(code).toContain('embed.html?theme=dark#picture1:abc"');
+  });
+
   it('treats a name as text, whatever it contains', async () => {
     await fc.assert(
       fc.property(

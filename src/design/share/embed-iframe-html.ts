@@ -5,11 +5,13 @@ export interface Embedded {
   readonly word: string;
   /** Name of the design. */
   readonly name: string;
+  /** Whether the frame is dark for every reader. By default, it has the reader's theme. */
+  readonly isDark?: boolean;
 }
 
-/** The HTML that shows a design in another page, read-only, in the reader's theme and language. */
-export function embedIframeHtml({ base, word, name }: Embedded): string {
-  const src = escapeAttribute(`${base}embed.html#${word}`);
+/** The HTML that shows a design in another page, read-only, in the reader's language. */
+export function embedIframeHtml({ base, word, name, isDark }: Embedded): string {
+  const src = escapeAttribute(`${base}embed.html${isDark ? '?theme=dark' : ''}#${word}`);
   return `<iframe src="${src}" title="${escapeAttribute(name)}" width="100%" height="500" loading="lazy" frameborder="0"></iframe>`;
 }
 
