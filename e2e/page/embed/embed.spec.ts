@@ -181,6 +181,20 @@ test.describe('on a server for others', () => {
       await context.close();
       wiki.close();
     }
+
+    // The picture options apply to the code and to the page.
+    const { page } = designer;
+    await share.root.locator('summary', { hasText: 'Picture options' }).click();
+    await page.getByRole('checkbox', { name: 'Title and verdict' }).click();
+    await page.getByRole('checkbox', { name: 'Dark' }).click();
+    await share.button('embed').click();
+    const clipboard = () => page.evaluate(() => navigator.clipboard.readText());
+    await expect.poll(clipboard).toContain('title="Control plane"');
+    const [, untitled = ''] = /src="([^"]*)"/.exec(await clipboard()) ?? [];
+    await page.goto(untitled);
+    await expect(new EmbedPage(page).boxes.filter({ hasText: 'master-1' })).not.toHaveCount(0);
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+    expect(await page.content()).not.toMatch(/document\.title|Survives/);
   });
 });
 

@@ -57,7 +57,7 @@ function Snapshot({
   );
   return (
     <div className={styles['embed']}>
-      <VerdictLine {...{ title, verdict, speech }} error={null} openAt={null} />
+      {verdict && <VerdictLine {...{ title, verdict, speech }} error={null} openAt={null} />}
       <EmbeddedPicture {...{ title, theme, draw, speech }} />
     </div>
   );

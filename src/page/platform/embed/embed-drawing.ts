@@ -7,6 +7,7 @@ import type { SvgElement } from '../../../format/svg-element.ts';
 import { drawPictureWithBoxes, type DrawnDesign } from '../../../picture/drawn/draw-picture.ts';
 import type { PictureOptions } from '../../../picture/drawn/options.ts';
 import type { PictureBox } from '../../../picture/drawn/table.ts';
+import { shownDesign } from '../../../picture/shown-design.ts';
 import { severities, type Severity } from '../../../verdict/diagnostics/diagnostic.ts';
 
 /** The worst severity of each element, by id. */
@@ -34,10 +35,7 @@ export interface EmbedDrawing {
   readonly badges: readonly SeverityBadge[];
 }
 
-export type EmbedParts = Pick<
-  PictureOptions,
-  'addresses' | 'notes' | 'workers' | 'legend' | 'ports'
->;
+type EmbedParts = Pick<PictureOptions, 'addresses' | 'notes' | 'workers' | 'legend' | 'ports'>;
 
 export interface EmbedLook {
   readonly theme: 'light' | 'dark';
@@ -59,13 +57,14 @@ export function drawForEmbed(
     ...(isUpright && { width: uprightWidth }),
   });
   const drawn = new Set(textsOf(picture).flatMap(wordsOf));
-  const shapes = namedElements(index).flatMap(({ id, kind, names }): EmbedShape[] => {
+  const named = namedElements(shownDesign(index, options.addresses !== false).index);
+  const shapes = named.flatMap(({ id, kind, names }): EmbedShape[] => {
     const area = areas.get(id);
     if (area === undefined) return [];
     const shown = names.filter((name) => name !== '' && wordsOf(name).every((w) => drawn.has(w)));
     const severity = severityOf.get(id);
-    const named = { kind: inLanguage(kindNames[kind], options.language), label: shown.join(' ') };
-    return [{ area, ...named, ...(severity && { severity }) }];
+    const words = { kind: inLanguage(kindNames[kind], options.language), label: shown.join(' ') };
+    return [{ area, ...words, ...(severity && { severity }) }];
   });
   // The hosts of a shape such as “12 workers” are listed once.
   const distinct = new Map(shapes.map((shape) => [JSON.stringify(shape), shape]));

@@ -1,15 +1,28 @@
 import { indexTopology } from '../../../design/graph/topology-index.ts';
-import { languages } from '../../../design/model/message.ts';
+import { inLanguage, languages, type Language } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { deflateToBase64Url } from '../../../design/persistence/encoded-topology.ts';
 import { lightToDarkColours } from '../../../picture/drawn/colours.ts';
 import { shownDesign } from '../../../picture/shown-design.ts';
+import { pictureTexts } from '../../../picture/words.ts';
 import type { Assessment } from '../../store/assessment.ts';
+import type { Preferences } from '../../store/preferences-store.ts';
 import { severitiesByElement } from '../../store/severities.ts';
 import { shownTitle } from '../export/shown-title.ts';
-import { drawForEmbed, type EmbedParts } from './embed-drawing.ts';
+import { drawForEmbed } from './embed-drawing.ts';
 import { snapshotPrefix, type EmbedSnapshot } from './embed-snapshot.ts';
 import { verdictForEmbed } from './embed-verdict.ts';
+
+/** The picture options. The theme is in the frame's address. */
+export type EmbedChoices = Partial<Omit<Preferences['drawnPicture'], 'theme'>>;
+
+/** The title of an embed and of its frame. */
+export function embedTitle(topology: Topology, language: Language, choices: EmbedChoices): string {
+  if (choices.title === false) return inLanguage(pictureTexts.untitled, language);
+  const index = indexTopology(topology);
+  const { shownText } = shownDesign(index, choices.addresses !== false);
+  return shownText(shownTitle(topology, language, () => index));
+}
 
 /**
  * Draws a design for each language and width of an embed, and encodes the result as one word. The
@@ -18,19 +31,23 @@ import { verdictForEmbed } from './embed-verdict.ts';
 export function encodeSnapshot(
   topology: Topology,
   assessment: Pick<Assessment, 'statement' | 'diagnostics'>,
-  parts: EmbedParts,
+  choices: EmbedChoices,
 ): string {
-  const index = indexTopology(topology);
-  const severityOf = severitiesByElement(assessment.diagnostics);
+  const { title: hasTitle = true, ...parts } = choices;
+  // The name would be in the picture's metadata, and the badges belong to the verdict.
+  const unnamed = { ...topology, metadata: { ...topology.metadata, name: '' } };
+  const index = indexTopology(hasTitle ? topology : unnamed);
+  const severityOf = severitiesByElement(hasTitle ? assessment.diagnostics : []);
   const { shownText } = shownDesign(index, parts.addresses !== false);
   const views = languages.map((language) => {
     const draw = (isUpright: boolean) =>
       drawForEmbed(index, severityOf, { ...parts, language, theme: 'light', isUpright });
     const { said, counts } = verdictForEmbed(assessment, language);
+    const verdict = { ...(said && { said: { ...said, text: shownText(said.text) } }), counts };
     return {
       language,
-      title: shownText(shownTitle(topology, language, () => index)),
-      verdict: { ...(said && { said: { ...said, text: shownText(said.text) } }), counts },
+      title: embedTitle(topology, language, choices),
+      ...(hasTitle && { verdict }),
       wide: draw(false),
       upright: draw(true),
     };

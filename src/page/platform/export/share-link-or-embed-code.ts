@@ -1,16 +1,13 @@
-import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { languages, message, type Language, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { embedIframeHtml } from '../../../design/share/embed-iframe-html.ts';
 import { isLocalOnlyUrl } from '../../../design/share/own-computer.ts';
 import { longestLink, shareLink } from '../../../design/share/share-link.ts';
 import { loadTranslations } from '../../../locales/load-translations.ts';
-import { shownDesign } from '../../../picture/shown-design.ts';
+import type { Preferences } from '../../store/preferences-store.ts';
 import { folderAddress, pageAddress } from '../browser/page-address.ts';
-import type { EmbedParts } from '../embed/embed-drawing.ts';
-import { encodeSnapshot } from '../embed/encode-snapshot.ts';
+import { embedTitle, encodeSnapshot } from '../embed/encode-snapshot.ts';
 import { runJob } from '../jobs/client.ts';
-import { shownTitle } from './shown-title.ts';
 
 const tooLong = {
   en: 'The picture is too large for embed code. Download it, and put the file into your page.',
@@ -32,11 +29,11 @@ export function linkToShare(topology: Topology): TextToShare {
   return link.ok ? { ...link, text: link.url, isOnlyHere: isLocalOnlyUrl(link.url) } : link;
 }
 
-/** The HTML of a frame with the picture and the verdict of a design. It lacks the design itself. */
+/** The HTML of a frame with the picture of a design. It does not include the design. */
 export async function embedCode(
   topology: Topology,
   language: Language,
-  parts: EmbedParts,
+  { theme, ...parts }: Preferences['drawnPicture'],
 ): Promise<TextToShare> {
   const [assessment] = await Promise.all([
     runJob('assess', { topology, revision: 0 }),
@@ -44,7 +41,7 @@ export async function embedCode(
   ]);
   const word = encodeSnapshot(topology, assessment, parts);
   if (word.length > longestLink) return { ok: false, message: message(tooLong) };
-  const { shownText } = shownDesign(indexTopology(topology), parts.addresses !== false);
-  const name = shownText(shownTitle(topology, language));
-  return { ok: true, text: embedIframeHtml({ base: folderAddress(), word, name }) };
+  const name = embedTitle(topology, language, parts);
+  const isDark = theme === 'dark';
+  return { ok: true, text: embedIframeHtml({ base: folderAddress(), word, name, isDark }) };
 }

@@ -5,7 +5,7 @@ import type { Workspace } from './workspace.tsx';
 const texts = localizedTexts({
   link: 'Link copied. It contains the whole design, and no server stores it.',
   embed:
-    'Embed code copied. It holds only the picture and the verdict, and does not follow later changes.',
+    'Embed code copied. It does not include the design, so copy it again after you change the design.',
   long: 'Link copied ({length} characters). Some chat and mail programs cut links after 2,000. Test the link where you paste it, or send the design file from Export.',
   linkOnlyHere:
     'Link copied. It works only on this computer, where Quorate runs. Send others the design file or a picture from Export.',
@@ -18,12 +18,10 @@ export async function copyLinkOrEmbedCode(
 ): Promise<void> {
   const { notify, set, language } = session.getState();
   const { topology } = document.getState();
-  const { addresses, notes, workers, legend, ports } = preferences.getState().drawnPicture;
+  const { drawnPicture } = preferences.getState();
   const making = import('../export/share-link-or-embed-code.ts').then(
     ({ embedCode, linkToShare }) =>
-      what === 'link'
-        ? linkToShare(topology)
-        : embedCode(topology, language, { addresses, notes, workers, legend, ports }),
+      what === 'link' ? linkToShare(topology) : embedCode(topology, language, drawnPicture),
   );
   const isCopied = await writeClipboard(
     making.then((made) => (made.ok ? made.text : Promise.reject(new Error('no link')))),
