@@ -127,7 +127,10 @@ function mayBeRenamedShape(
   if (a.form !== b.form || a.parent !== placed) return false;
   if (a.stated?.roles[0] !== b.stated?.roles[0]) return false;
   if (a.box) {
-    const inside = new Set((old.children.get(a.id) ?? []).map(({ id }) => id));
+    // A “Replace all” of a host's name also changes the ids of the boxes inside it.
+    const inside = new Set(
+      (old.children.get(a.id) ?? []).flatMap(({ id }) => [id, id.replace(a.id, b.id)]),
+    );
     const kept = (edited.children.get(b.id) ?? []).filter(({ id }) => inside.has(id));
     return kept.length > 0;
   }

@@ -24,12 +24,6 @@ export function noteIgnoredEdits(
   flattened: Flowchart,
   text: Flowchart,
 ): void {
-  const lists = new Map(drawn.vertices.map(({ id, hosts }) => [id, hosts]));
-  const isListEdited = text.vertices.some(
-    ({ id, hosts }) => hosts && lists.get(id) && !sameValue(hosts, lists.get(id)),
-  );
-  if (isListEdited && plan.commands.length === 0)
-    plan.addNote({ en: 'Comments do not change the design. Edit these workers in “Hosts”.' }, {});
   const drawnLabels = new Set(labelsIn(drawn).map(String));
   const [, typed] =
     labelsIn(text).find(

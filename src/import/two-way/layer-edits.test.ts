@@ -45,7 +45,7 @@ async function editClusterText(base: Topology, from: string | RegExp, to: string
 const fourth = 'cp-4("cp-4<br/>10.0.0.44<br/>in zone-c")';
 
 it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
-  ['a new name', design, '"master-1<', '"alpha<', ':::master --- alpha-corp-example-etcd[('],
+  ['a new name', design, '"master-1<', '"alpha<', ':::master --- alpha-etcd[('],
   ['a name replaced everywhere', design, /master-1/g, 'alpha', /"alpha<[^]*"alpha:<br\/>On loan/],
   [
     'several names replaced at once',
@@ -61,13 +61,7 @@ it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
     'lb-2<br/>in Zone-C',
     /"lb-2<.*in zone-c/,
   ],
-  [
-    'a new host, named like its peers',
-    design,
-    /:::dbclass\n/,
-    `$&${fourth}\n`,
-    '--- cp-4-corp-example-etcd[(',
-  ],
+  ['a new host, named like its peers', design, /:::dbclass\n/, `$&${fourth}\n`, '--- cp-4-etcd[('],
   ['another location', design, 'lb-2<br/>in zone-b', 'lb-2<br/>in zone-c', /"lb-2<.*in zone-c/],
   [
     'a new location',
@@ -152,12 +146,30 @@ it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
 });
 
 it.each([
+  ['"master-1<', '"alpha<', 'alpha.corp.example'],
+  ['"master-1<', '"alpha.dmz.example<', 'alpha.dmz.example'],
+  [':::dbclass\n', `:::dbclass\n${fourth}\n`, 'cp-4.corp.example'],
+])('gives a domain to the name if %s becomes %s', async (from, to, name) => {
+  const { hosts } = (await editClusterText(design, from, to)).topology;
+  expect(hosts.map((host) => host.name)).toContain(name);
+});
+
+it('does not store the mask of a name that the diagram shortens', async () => {
+  const hosts = design.hosts.with(0, { ...design.hosts[0]!, name: `lb-${'x'.repeat(70)}` });
+  const { commands, notes } = await editClusterText({ ...design, hosts }, '"lb-xx', '"edge-xx');
+  expect({ commands, notes }).toEqual({
+    commands: [],
+    notes: [expect.stringContaining('hides part of that name')],
+  });
+});
+
+it.each([
   ['needs 2 of 3', 'needs 1 of 3', 'changes nothing'],
   ['3 in zone-a', '5 in zone-a', 'changes nothing'],
   ['lb-2<br/>in zone-b', 'lb-2<br/>zone-c', 'is unclear'],
   ['lb-2<br/>in zone-b', 'lb-2 in zone-c', 'is unclear'],
   ['10.0.0.100', '10.0.0.300', 'not an IP address'],
-  [':::dbclass\n', ':::dbclass\nmaster-1-corp-example(cp-4)\n', 'two lines have its ID'],
+  [':::dbclass\n', ':::dbclass\nmaster-1(cp-4)\n', 'two lines have its ID'],
   ['(VIP)', '(kube-vip)', 'keeps its role'],
   ['Masters with etcd', 'Masters (k3s) with etcd', 'cannot change the installer'],
 ])('says why %s cannot become %s', async (from, to, reason) => {

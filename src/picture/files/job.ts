@@ -39,7 +39,7 @@ export function prepareMermaidExport(
 ): DocJob {
   const { topology } = index;
   const { carried, notes } = designToEmbed(topology, carry);
-  const options = viewOptions(index, viewOf(view), { ...asked, onlyShown: carried === undefined });
+  const options = viewOptions(index, viewOf(view), asked);
   const { language } = options;
   const titled = { ...options, caption: noTitle ? undefined : captionOf(index, { language }) };
   const { shownText, withShownTexts } = shownDesign(index, options.addresses !== 'none');

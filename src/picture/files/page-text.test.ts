@@ -7,7 +7,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import { drawView } from '../mermaid/registry.ts';
 import { viewIds } from '../mermaid/view.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { downgradeForOldMermaid } from './page-text.ts';
+import { downgradeForOldMermaid, restoreInvisibleLinks } from './page-text.ts';
 
 it('tells screen readers what the diagram shows', () => {
   const design = topology('Shop').loadBalancers(2).stacked(1).build();
@@ -47,5 +47,15 @@ it('means the same as the diagram of any design', async () => {
       expect(downgradeForOldMermaid(text)).not.toContain('~~~');
       expect(await flowchartOf(downgradeForOldMermaid(text))).toEqual(await flowchartOf(text));
     }),
+  );
+});
+
+it('finds the invisible links again after edits that shift their numbers', () => {
+  const drawn = 'flowchart TD\na --> b\nb --- c\nc ~~~ d ~~~ e\nf ~~~ g\n';
+  const written = downgradeForOldMermaid(drawn);
+  expect(restoreInvisibleLinks(written, drawn).trimEnd()).toBe(drawn.trimEnd());
+  const edited = written.replace('a --> b\n', '').replace('--- e', '--- new\nf --- h');
+  expect(restoreInvisibleLinks(edited, drawn).trimEnd()).toBe(
+    'flowchart TD\nb --- c\nc ~~~ d ~~~ new\nf --- h\nf ~~~ g',
   );
 });

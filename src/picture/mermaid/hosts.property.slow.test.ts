@@ -2,12 +2,13 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { domainChain, indexTopology } from '../../design/graph/topology-index.ts';
-import { shortHostName } from '../../design/layout/short-names.ts';
+import { shortHostName, withShortNames } from '../../design/layout/short-names.ts';
 import { detailLevels, groupings, type Topology } from '../../design/model/topology.ts';
 import { readFlowchart } from '../../import/mermaid/read-flowchart.ts';
 import { arbitraryDesign } from '../../testing/generators/arbitrary-design.ts';
 import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';
 import { ordinaryDesign } from '../../testing/generators/ordinary-design.ts';
+import { hasManyWorkers } from './hosts.ts';
 import { drawView } from './registry.ts';
 import { drawViewWithPanelOptions } from './short-view.ts';
 import { viewIds } from './view.ts';
@@ -58,7 +59,7 @@ it('lists the masters in the order of their hosts', async () => {
       const { text } = drawView(index, view, { grouping: 'host' });
       const places = built.hosts
         .filter(({ id }) => index.controlPlanes.some(({ host }) => host === id))
-        .map(({ name }) => text.search(new RegExp(`^ *${name.replace('.', '-')}[[(]`, 'm')));
+        .map(({ name }) => text.search(new RegExp(`^ *${shortHostName(index, name)}[[(]`, 'm')));
       expect(places).not.toContain(-1);
       expect(places).toEqual(places.toSorted((a, b) => a - b));
     }),
@@ -66,9 +67,9 @@ it('lists the masters in the order of their hosts', async () => {
   );
 });
 
-/** Each host with its roles and locations, and the links. Many workers lose their names. */
+/** Each host with its roles and locations, and the links. Hosts have no shared domain, and many workers are only counted. */
 function describeHostsAndLinks(design: Topology, addresses: boolean): string[] {
-  const index = withDeviceCards(indexTopology(design));
+  const index = withDeviceCards(withShortNames(indexTopology(design)).index);
   const { hosts, links, etcdClusters, endpoints } = index.topology;
   const nameOf = (id: string): string =>
     index.hosts.get(index.components.get(id)?.host ?? '')?.name ?? '';
@@ -76,8 +77,8 @@ function describeHostsAndLinks(design: Topology, addresses: boolean): string[] {
     ...hosts.map(({ id, name, failureDomain, addresses: own }) => {
       const roles = (index.componentsOnHost.get(id) ?? []).map(({ kind }) => kind).toSorted();
       const where = domainChain(index, failureDomain).map((each) => `${each.kind} ${each.name}`);
-      const isCounted = roles.join() === 'worker' && index.workers.length > 6;
-      return `${isCounted ? '' : `${name} ${addresses ? own.join() : ''}`} ${roles.join()} ${where.join()}`;
+      if (roles.join() === 'worker' && hasManyWorkers(index)) return 'worker';
+      return `${name} ${addresses ? own.join() : ''} ${roles.join()} ${where.join()}`;
     }),
     ...links.map(({ kind, from, to }) => `${nameOf(from)} ${kind} ${nameOf(to)}`),
     ...etcdClusters.map(({ placement, members }) => `${placement} ${members.length}`),

@@ -79,7 +79,9 @@ describe('a view without its design', () => {
             .map(({ kind }) => kind)
             .toSorted(),
         ]),
-      ).toEqual(design.hosts.map((host) => [host.name, 'control-plane', 'load-balancer']));
+      ).toEqual(
+        design.hosts.map((host) => [host.name.split('.')[0], 'control-plane', 'load-balancer']),
+      );
       expect(read.links).toHaveLength(9);
     },
   );

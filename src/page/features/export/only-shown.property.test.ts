@@ -65,8 +65,10 @@ it('exports no document or Mermaid text with a value that it does not show', asy
         const prose = text.replace(/```mermaid[^`]*```|<[^<>]*>/g, ' ');
         expect(hiddenValuesIn(text, `${drawn}\n${prose}`)).toEqual([]);
       }
-      const text = mermaidToCopy(workspace, 'design');
-      expect(hiddenValuesIn(text, drawnMermaidLabels(text))).toEqual([]);
+      for (const source of ['design', 'panel'] as const) {
+        const text = mermaidToCopy(workspace, source);
+        expect(hiddenValuesIn(text, drawnMermaidLabels(text))).toEqual([]);
+      }
     }),
     { numRuns: 8, endOnFailure: true },
   );

@@ -10,8 +10,9 @@ import { message, type Localized, type Message } from '../../../design/model/mes
 import type { Topology } from '../../../design/model/topology.ts';
 import { directionOf, reconcileTextEdits } from '../../../import/two-way/reconcile.ts';
 import {
+  mermaidTextOf,
+  mermaidTextOfDraft,
   mermaidWork,
-  trimmedDiagramText,
   type MermaidDraft,
 } from '../../platform/drawing/mermaid-panel-state.ts';
 import { useEdit } from '../../platform/react/edit.ts';
@@ -94,7 +95,7 @@ export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
     draft,
     proposal: current?.proposal,
     mistake: current?.mistake,
-    type: (text) => storeDraft(text === trimmedDiagramText(drawn) ? undefined : { text, drawn }),
+    type: (text) => storeDraft(text === mermaidTextOf(drawn) ? undefined : { text, drawn }),
     discard: () => storeDraft(undefined),
     async apply() {
       if (draft === undefined) return;
@@ -122,11 +123,14 @@ function mergeParseResult(
   return { drawn, proposal: last?.drawn === drawn ? last.proposal : undefined, mistake: result };
 }
 
-async function proposeEdits(
+/** What **Apply** would do to `base`. */
+export async function proposeEdits(
   base: Topology,
   view: ViewId,
-  { text, drawn }: MermaidDraft,
+  draft: MermaidDraft,
 ): Promise<TextProposal | TextMistake> {
+  const { drawn } = draft;
+  const text = mermaidTextOfDraft(draft);
   const edited = await parseFlowchart(text);
   if (!edited.ok) return edited;
   const known = await parseFlowchart(drawn.text);

@@ -1,9 +1,10 @@
 import { createStore } from 'zustand';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import type { Language } from '../../../design/model/message.ts';
 import { viewIds } from '../../../design/model/schema/views.ts';
 import { captionOf } from '../../../picture/files/drawn/caption.ts';
 import { mermaidBlock } from '../../../picture/files/formats/markdown.ts';
-import { downgradeForOldMermaid } from '../../../picture/files/page-text.ts';
+import { downgradeForOldMermaid, restoreInvisibleLinks } from '../../../picture/files/page-text.ts';
 import {
   drawViewWithPanelOptions,
   defaultViewOf,
@@ -11,6 +12,7 @@ import {
 } from '../../../picture/mermaid/short-view.ts';
 import { withoutVerdict } from '../../../picture/mermaid/title.ts';
 import type { Diagram, ViewId } from '../../../picture/mermaid/view.ts';
+import type { Preferences } from '../../store/preferences-store.ts';
 import { topologyIndex, type Workspace } from '../react/workspace.tsx';
 
 /** An edited Mermaid text, and the drawing that it started from. */
@@ -62,42 +64,56 @@ export function shownMermaidView(index: TopologyIndex, work: MermaidWork | undef
   return mermaidTabsOf(index, work).find((id) => id === work?.view) ?? defaultViewOf(index);
 }
 
-/** A diagram's text without the last line end, which an editor would show as an empty line. */
-export function trimmedDiagramText({ text }: Diagram): string {
-  return text.trimEnd();
+type MermaidPreferences = Pick<
+  Preferences,
+  'mermaidComponents' | 'mermaidAddresses' | 'mermaidDirections' | 'mermaidTitle'
+>;
+
+/** A view with the options of the Mermaid panel, which Export uses too. */
+export function drawMermaidView(
+  index: TopologyIndex,
+  view: ViewId,
+  language: Language,
+  { mermaidComponents, mermaidAddresses, mermaidDirections, mermaidTitle }: MermaidPreferences,
+): Diagram {
+  return drawViewWithPanelOptions(index, view, {
+    language,
+    caption: mermaidTitle ? captionOf(index, { language }) : undefined,
+    components: mermaidComponents,
+    addresses: mermaidAddresses,
+    direction: mermaidDirections[view],
+  });
+}
+
+/**
+ * The text that the panel shows and that Export copies. It has no final line break, which an editor
+ * would show as an empty line.
+ */
+export function mermaidTextOf({ text }: Diagram): string {
+  return downgradeForOldMermaid(text.trimEnd());
+}
+
+/** A draft as it is parsed, drawn and copied: its invisible links are still the right ones. */
+export function mermaidTextOfDraft({ text, drawn }: MermaidDraft): string {
+  return restoreInvisibleLinks(text, drawn.text).trimEnd();
 }
 
 /**
  * The Mermaid text of the present design, with the view and options of the Mermaid panel.
- * @param source `panel` gives the text exactly as the panel shows it, which can be an unapplied draft
+ * @param source `panel` gives the unapplied draft instead, if there is one
  */
 export function mermaidToCopy(
   { document, session, preferences }: Workspace,
   source: 'design' | 'panel',
 ): string {
   const { designId, topology } = document.getState();
-  const {
-    mermaidComponents,
-    mermaidAddresses,
-    mermaidDirections,
-    mermaidTitle,
-    mermaidAsMarkdown,
-  } = preferences.getState();
+  const chosen = preferences.getState();
   const index = topologyIndex(topology);
   const work = mermaidWork.getState()[designId];
   const view = shownMermaidView(index, work);
-  const { language } = session.getState();
-  const options = {
-    language,
-    caption: mermaidTitle ? captionOf(index, { language }) : undefined,
-    components: mermaidComponents,
-    addresses: mermaidAddresses,
-    direction: mermaidDirections[view],
-    onlyShown: source === 'design',
-  };
   const draft = source === 'panel' ? work?.drafts?.[view] : undefined;
   const text = draft
-    ? withoutVerdict(draft.text)
-    : downgradeForOldMermaid(trimmedDiagramText(drawViewWithPanelOptions(index, view, options)));
-  return mermaidAsMarkdown ? mermaidBlock(text) : text;
+    ? withoutVerdict(mermaidTextOfDraft(draft))
+    : mermaidTextOf(drawMermaidView(index, view, session.getState().language, chosen));
+  return chosen.mermaidAsMarkdown ? mermaidBlock(text) : text;
 }

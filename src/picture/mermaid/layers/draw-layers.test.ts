@@ -89,10 +89,11 @@ it('draws more than three workers as one shape, with a line for each site', () =
   );
 });
 
-it('lists 200 workers with long names in few comments', () => {
+it('has neither the names nor the domain of workers that it counts', () => {
   const design = withBalancerPair().workers(200).build();
   for (const host of design.hosts) host.name += '.infra.corp.example';
-  expect(textOf(design).match(/%% hosts of/g)).toHaveLength(9);
+  expect(textOf(design)).toContain('200 workers');
+  expect(textOf(design)).not.toMatch(/worker-\d|infra/);
 });
 
 it('counts the workers of many racks in one shape', () => {
