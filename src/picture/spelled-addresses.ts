@@ -13,9 +13,11 @@ export function replaceSpelledAddresses(
   known: ReadonlySet<string>,
   replace: (name: string) => string,
 ): string {
-  return text.replaceAll(dnsLabel, (name) =>
-    spellsIpv4(name, known) || spellsIpv6(name) ? replace(name) : name,
-  );
+  return text.replaceAll(dnsLabel, (name) => (spellsAddress(name, known) ? replace(name) : name));
+}
+
+export function spellsAddress(name: string, known: ReadonlySet<string> = new Set()): boolean {
+  return spellsIpv4(name, known) || spellsIpv6(name);
 }
 
 /** Every four numbers in a row, also overlapping ones: `ec2-54-12-3-4` has two such rows. */

@@ -8,7 +8,7 @@ import { readFlowchart } from '../../import/mermaid/read-flowchart.ts';
 import { arbitraryDesign } from '../../testing/generators/arbitrary-design.ts';
 import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';
 import { ordinaryDesign } from '../../testing/generators/ordinary-design.ts';
-import { hasManyWorkers } from './hosts.ts';
+import { hasManyWorkers, isWorkerOnlyHost } from './hosts.ts';
 import { drawView } from './registry.ts';
 import { drawViewWithPanelOptions } from './short-view.ts';
 import { viewIds } from './view.ts';
@@ -101,9 +101,16 @@ it('imports the text of the cluster as the design that it shows', async () => {
         describeHostsAndLinks(each, asked.addresses === 'all'),
       );
       expect(back).toEqual(shown);
-      const [zones, ownZones] = [read.design.topology, design].map(({ failureDomains }) =>
-        failureDomains.filter(({ kind }) => kind === 'zone').map(({ name }) => name),
-      );
+      const [zones, ownZones] = [read.design.topology, design].map((each) => {
+        const index = withDeviceCards(indexTopology(each));
+        const isCounted = (host: Host) => hasManyWorkers(index) && isWorkerOnlyHost(index, host);
+        const drawn = index.topology.hosts.flatMap((host) =>
+          isCounted(host) ? [] : domainChain(index, host.failureDomain),
+        );
+        return each.failureDomains
+          .filter((domain) => domain.kind === 'zone' && drawn.includes(domain))
+          .map(({ name }) => name);
+      });
       expect(zones).toEqual(ownZones);
     }),
     { numRuns: 40 },
