@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { domainChain, indexTopology } from '../../design/graph/topology-index.ts';
 import { shortHostName, withShortNames } from '../../design/layout/short-names.ts';
-import { detailLevels, groupings, type Topology } from '../../design/model/topology.ts';
+import { detailLevels, groupings, type Host, type Topology } from '../../design/model/topology.ts';
 import { readFlowchart } from '../../import/mermaid/read-flowchart.ts';
 import { arbitraryDesign } from '../../testing/generators/arbitrary-design.ts';
 import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';

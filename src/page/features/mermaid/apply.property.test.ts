@@ -15,7 +15,7 @@ import { proposeEdits } from './use-draft.ts';
 
 const domain = '.hidden.example';
 
-/** Gives all hosts a domain, which no text shows, and perhaps names that spell out an address. */
+/** Gives all hosts a domain, which labels omit, and perhaps names that spell out an address. */
 function withHiddenParts(design: Topology, isSpelled: boolean, hasNotes: boolean): Topology {
   const hosts = design.hosts.map((host, at) => ({
     ...host,
@@ -74,8 +74,8 @@ const runs = { numRuns: 40, endOnFailure: true };
 it('changes nothing for an unedited text', () =>
   fc.assert(
     fc.property(panels, async ({ design, text, apply }) => {
-      // A verdict calls a host by its full name, for all readers to see.
-      expect(text.replaceAll(/^(?:accDescr|quorate-title\[).*/gm, '')).not.toMatch(/hidden|^%% /m);
+      // The verdict and some frames show a host's full name.
+      expect(text.replaceAll(/^accDescr.*|\[.*\]/gm, '')).not.toMatch(/hidden|^%% /m);
       expect(await apply(text)).toEqual({ after: design, notes: [] });
     }),
     runs,
