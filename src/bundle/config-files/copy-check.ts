@@ -24,6 +24,7 @@ import type { BundleFile } from '../exporter.ts';
 import { nodeVersionTag } from '../kubernetes/versions.ts';
 import { keepalivedConfPath } from '../load-balancer/keepalived.ts';
 import { hasAuditPolicy } from '../shell/audit-policy.ts';
+import { runningVersionFunction } from '../procedures/running-version.ts';
 import { canLoseSomething, lossFunctions } from '../install-script/losses.ts';
 import { checksumListPath } from '../zip/checksum-list.ts';
 
@@ -53,10 +54,14 @@ const requireName = [
 
 /** The kubeadm config of an outdated design would downgrade the cluster when it is next used. */
 const checkVersion = defineFunction('check_version TAG', [
-  String.raw`running=$(sed -n 's/^ *image: .*kube-apiserver:\(v[0-9.]*[0-9]\).*/\1/p' /etc/kubernetes/manifests/kube-apiserver.yaml 2>/dev/null) || return 0`,
+  'running=$(running_version)',
   'case ,$1,$drop, in *,"${running:-$1}",*) return ;; esac',
-  'echo "This master runs Kubernetes $running, but would get the config files for $1"',
-  'echo "  If the design is outdated, run quorate edit DESIGN --set cluster.kubernetesVersion=${running#v}, and export again. To upgrade the cluster, use quorate plan."',
+  'if [ "$running" = unknown ]; then',
+  '    echo "This master would get the config files for $1, but the image of its API server has no version tag to compare"',
+  'else',
+  '    echo "This master runs Kubernetes $running, but would get the config files for $1"',
+  '    echo "  If the design is outdated, run quorate edit DESIGN --set cluster.kubernetesVersion=${running#v}, and export again. To upgrade the cluster, use quorate plan."',
+  'fi',
   'losses=$losses${losses:+,}$running',
 ]);
 
@@ -90,7 +95,7 @@ export function printCheckFunction(
   const checked = paths.filter((path) => canLoseSomething(path) || mayStay.includes(path));
   const onHost = [
     ...lossFunctions,
-    ...(isPlainKubeadm(topology.cluster) ? checkVersion : []),
+    ...(isPlainKubeadm(topology.cluster) ? [...runningVersionFunction, ...checkVersion] : []),
     'new=$(mktemp)',
     `trap 'rm "$new"' EXIT`,
     ...(isRunning ? [`is_own() { [ -e "$1" ] && ! ${isExported('"$1"')}; }`] : []),

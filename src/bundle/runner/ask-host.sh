@@ -1,10 +1,11 @@
 #!/bin/sh
 # Runs on a host, changes nothing, and prints in one line what the host is.
+# check_name and running_version are the functions that install.sh and copy.sh use.
 : "${host:?}" "${cluster:?}" "${masters:?}" "${port:?}" "${release:?}"
 own=/etc/quorate kube=/etc/kubernetes found=''
 is() { found="$found $*"; }
 has() { case "$found " in *" $1 "*) ;; *) return 1 ;; esac; }
-# check_name, which install.sh has too, calls this function.
+# check_name calls this function.
 wrong() { is misnamed "name=$name" "expected=$host" "address=${host_address:-}"; }
 
 ask() {
@@ -81,7 +82,7 @@ ask_node() {
     fi
     [ -e "$kube/kubelet.conf" ] || { is damaged; return; }
     is node programs
-    ask_version
+    for each in $(running_version); do is "runs=$each"; done
     [ -e "$own/unfinished-joined" ] || is joined
     # The kubelet's certificate has the name under which the node joined, whatever the host is called now.
     node=$(openssl x509 -noout -subject -in /var/lib/kubelet/pki/kubelet-client-current.pem 2>/dev/null |
@@ -98,15 +99,6 @@ ask_node() {
     is "endpoint=$(sed -n "s/[\"']//g; s/^controlPlaneEndpoint: //p" "$kube/kubeadm/init.yaml")"
     grep -qs goaway-chance "$kube/manifests/kube-apiserver.yaml" || is no-goaway
     ! curl -fks -m 10 "https://localhost:$port/readyz" >/dev/null || is serves
-}
-# From the manifest, because the API server can be down, and the kubelet can have another version.
-ask_version() {
-    for file in "$kube/manifests/kube-apiserver.yaml" "$kube/stopped/kube-apiserver.yaml"; do
-        [ -e "$file" ] || continue
-        tag=$(sed -n 's/^[ -]*image: .*kube-apiserver[^:]*:\(v[0-9]*\.[0-9]*\.[0-9]*\).*/\1/p' "$file" | head -n 1)
-        is "runs=${tag:-unknown}"
-        return
-    done
 }
 # The shell reads this script from its input, which no program may take.
 ask </dev/null

@@ -3,6 +3,7 @@ import { defineFunction, shellComments } from '../../format/shell.ts';
 import { joinFileLines } from '../../format/text.ts';
 import { hostNeeds } from '../checks/host-requirements.ts';
 import type { BundleFile } from '../exporter.ts';
+import { runningVersionFunction } from '../procedures/running-version.ts';
 import { messageShellFunction, type RunnerKind } from './texts.ts';
 
 const sources = import.meta.glob<string>('./*.sh', {
@@ -30,6 +31,11 @@ export const runnerParts = {
   change: ['texts', 'steps', 'verify-hosts', 'plan-steps'],
 } as const;
 
+const sharedHostChecks = [
+  ...defineFunction('check_name', hostNeeds.name),
+  ...runningVersionFunction,
+];
+
 /** The folder `runner/`. Apart from the header and the language, it is the same for every design. */
 export function runnerFiles(kind: RunnerKind, header: string, language: Language): BundleFile[] {
   const runnerScriptFile = (name: string, ...more: string[]): BundleFile => ({
@@ -37,7 +43,7 @@ export function runnerFiles(kind: RunnerKind, header: string, language: Language
     content: joinFileLines([
       '#!/bin/sh',
       ...shellComments(header, ...more),
-      ...(name === 'ask-host' ? defineFunction('check_name', hostNeeds.name) : []),
+      ...(name === 'ask-host' ? sharedHostChecks : []),
       ...(name === 'texts' ? messageShellFunction(kind, language) : runnerScriptLines(name)),
     ]),
     mode: 0o755,
