@@ -144,6 +144,7 @@ describe('a wrong address', () => {
     const start = planOn(hosts, design(1), design(0));
     hosts.happen('worker-1/hostname', 'vm-4711\n');
     expectExitStatus(0, start());
+    expect(hosts.read('worker-1/node')).toBeUndefined();
   });
 });
 
@@ -199,6 +200,7 @@ describe('a cluster that was upgraded manually', () => {
     upgradeManually(other, 'v1.35.7');
     other.exportDesign(design(1, patched));
     expectExitStatus(0, other.setup());
+    expect(other.read('master-1/etc/quorate/topology.json')).toContain('1.35.7');
   });
 
   it('stops if only some masters were upgraded, unless the design says so', () => {
