@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { fatalLossRule } from '../../design/model/requirements/waivers.ts';
 import { withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 import { changeDesign } from './change-design.ts';
 import type { RequestedChanges } from './changes.ts';
 import { messageRenderer } from './voice.ts';
@@ -39,4 +42,18 @@ it('keeps an address that the user gave, even if the VIP has it', () => {
     set: { 'lb-1.addresses': ['10.0.0.9'] },
   });
   expect(hosts[3]?.addresses).toEqual(['10.0.0.9']);
+});
+
+it('does not reuse an acceptance whose risk was repaired by editing the file', () => {
+  const repaired = topology().zones(3).stacked(3).kubeVip(vip).oneSegment().build();
+  repaired.checks.waivers.push({
+    rule: fatalLossRule,
+    element: 'zone-a',
+    severity: 'off',
+    reason: 'until the third site is ready',
+  });
+  const move = { hosts: [{ name: 'master-2', zone: 'zone-a' }] };
+  const changed = changeDesign(repaired, move, messageRenderer('en'));
+  expect(judge(indexTopology(changed)).colour).toBe('red');
+  expect(changed.checks.waivers).toEqual([]);
 });
