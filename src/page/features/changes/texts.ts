@@ -76,7 +76,7 @@ export const texts = {
       'Under “From”, choose the design that runs today: a version, another design or a file.',
     whichRuns: 'Which version is your cluster running?',
     whichRunsText:
-      'The plan starts from that version. Quorate remembers your answer until you save or download a different one. If it is not listed, choose a file or another design under “From”.',
+      'The plan starts from that version. Quorate remembers your answer until you save or download a different version. If it is not listed, choose a file or another design under “From”.',
     lastAnswer: 'your last answer',
     changeRunning: 'Start from another version',
     description: 'These steps assume that your cluster matches “{name}”.',

@@ -3,7 +3,12 @@ import { expect, it } from 'vitest';
 import { emptyTopology, type Topology } from '../../../design/model/topology.ts';
 import { countCases } from '../../../testing/generators/count-cases.ts';
 import { importedPrefix, newVersion } from './new-version.ts';
-import { knownRunningVersion, pastedVersion, runningCandidates } from './running-version.ts';
+import {
+  knownRunningVersion,
+  pastedVersion,
+  runningCandidates,
+  versionToCompare,
+} from './running-version.ts';
 import { saveExportAsVersion } from './save-export-as-version.ts';
 import {
   answeredVersions,
@@ -130,6 +135,18 @@ it('keeps an answer while the same design is saved, but not after another tab sa
   await saves.download(versions, c);
   versions.setRunning(offered[1]!, offered);
   expect(knownRunningVersion(versions.all)).toBeUndefined();
+});
+
+it('asks again after a rejected export is downloaded again, but lists it once', async () => {
+  const [a, b] = designs as [Topology, Topology];
+  const versions = new StoredVersions();
+  await saves.paste(versions, a);
+  await saves.download(versions, b);
+  versions.setRunning(versions.all[1]!, versions.all);
+  await saves.download(versions, b);
+  expect(knownRunningVersion(versions.all)).toBeUndefined();
+  expect(runningCandidates(versions.all).map(nameIn)).toEqual(['b', 'a']);
+  expect(nameIn(versionToCompare(versions.all, designs[2]!)!)).toBe('a');
 });
 
 it('keeps the running export, however many follow', async () => {

@@ -41,8 +41,8 @@ export function knownRunningVersion(versions: readonly StoredVersion[]): StoredV
 }
 
 /**
- * The version with which a comparison opens: the running one, or else the newest that differs from
- * `design`.
+ * The version with which a comparison opens: the running one, the user's last answer, or else the
+ * newest that differs from `design`.
  *
  * @param versions newest first
  */
@@ -53,6 +53,7 @@ export function versionToCompare(
   const hash = shortTopologyHash(design);
   return (
     knownRunningVersion(versions) ??
+    versions.find(({ isRunning }) => isRunning) ??
     versions.find((each) => hashOfVersion(each) !== hash) ??
     versions[0]
   );

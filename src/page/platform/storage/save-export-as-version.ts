@@ -4,7 +4,7 @@ import type { VersionStorage } from './version-storage.ts';
 
 /**
  * Saves an exported design as a version, unless the last export had the same files. If the user has
- * said that the last export is not running, it is saved again, because it may be deployed now.
+ * said that the last export is not running, it becomes a candidate again, because it may be deployed now.
  */
 export async function saveExportAsVersion(
   versions: Pick<VersionStorage, 'list' | 'add'>,
@@ -14,12 +14,9 @@ export async function saveExportAsVersion(
 ): Promise<void> {
   const version = newVersion(designId, topology, { name, note: '', origin: 'export' });
   const last = (await versions.list(designId)).find(({ origin }) => origin === 'export');
-  if (
-    last !== undefined &&
-    last.isRunning !== false &&
-    hashOfVersion(last) === hashOfVersion(version)
-  ) {
-    return;
+  if (last === undefined || hashOfVersion(last) !== hashOfVersion(version)) {
+    await versions.add(version);
+  } else if (last.isRunning === false) {
+    await versions.add({ ...version, id: last.id, name: last.name || name, note: last.note });
   }
-  await versions.add(version);
 }
