@@ -80,7 +80,10 @@ describe('planChange', () => {
       'Prepare the existing hosts for the new ones',
       'Add master master-3',
     ]);
-    expect(read.steps('remove-master')[0]?.warnings).toHaveLength(1);
+    expect(read.steps('remove-master')[0]?.warnings).toEqual([
+      expect.stringContaining('needs both'),
+      expect.stringContaining('drains and resets master-3'),
+    ]);
   });
 
   it('moves from stacked to external etcd without losing the API', () => {

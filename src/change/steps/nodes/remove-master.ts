@@ -48,6 +48,10 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
     hosts: [master.host],
     after,
     away: [[master.id]],
+    question: message(
+      { en: 'This step drains and resets {name}, which can then only return as a new master.' },
+      { name: at.name },
+    ),
     run: [
       stepText({
         en: 'Its pods move first, while its API server still runs. Then the API server stops gracefully, so that load balancers remove it before it closes connections.',

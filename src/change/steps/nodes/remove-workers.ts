@@ -1,10 +1,17 @@
 import { stepCommands, stepText } from '../../../bundle/shell/step.ts';
-import { message } from '../../../design/model/message.ts';
+import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { Worker } from '../../../design/model/topology.ts';
 import { removeWorker, nodesAbsentCheck } from '../../../bundle/shell/nodes.ts';
 import type { PlanDraft } from '../../plan-draft.ts';
 import { withoutElements } from '../../designs/intermediate-design.ts';
 import { livingMaster } from '../../cluster-state/living-hosts.ts';
+
+const questions = localizedTexts({
+  change:
+    'This step drains {names}, deletes its node and resets the host. The node loses its labels, annotations and taints. Save them first with `kubectl get node {names} -o yaml`, and set them again after the join.',
+  removal:
+    'This step drains and resets {names}. Data in emptyDir volumes is lost, and a removed worker can only return as a new node.',
+});
 
 /**
  * Plans one step that drains, deletes and resets `workers`.
@@ -37,14 +44,7 @@ export function removeWorkers(
       : message({ en: 'Remove {count} {count|worker|workers}' }, { count: hosts.length }),
     hosts: hosts.map(({ host }) => host.id),
     after,
-    ...(isChange && {
-      question: message(
-        {
-          en: 'This step drains {names}, deletes its node and resets the host. The node loses its labels, annotations and taints. Save them first with `kubectl get node {names} -o yaml`, and set them again after the join.',
-        },
-        { names },
-      ),
-    }),
+    question: message(isChange ? questions.change : questions.removal, { names }),
     run: [
       ...(isChange
         ? [
