@@ -36,7 +36,9 @@ it('does not start from an outdated design, nor repeat itself after setup.sh', (
     const said = expectExitStatus(3, hosts.run(`echo yes | sh outdated/change.sh ${options}`));
     expect(said).toMatch(/^This plan does not start from.*\n {4}worker-2\n/);
     expect(said).not.toContain('Step');
+    expect(said).toContain('installed design is now in outdated/private/installed.topology.json');
   }
+  expect(hosts.run('cat outdated/private/installed.topology.json').said).toContain('worker-1');
   hosts.unpack('right', planBundleFor(shopDesign(3, 1), shopDesign(3, 2)));
   hosts.exportDesign(shopDesign(3, 2));
   expectExitStatus(0, hosts.run('sh right/change.sh'));

@@ -93,7 +93,7 @@ describe('a wrong address', () => {
     const hosts = installedHosts(design(1));
     const start = planOn(hosts, design(1), design(2));
     hosts.happen('worker-2/off');
-    expectExitStatus(0, start('--to 1'));
+    expect(expectExitStatus(0, start('--to 1'))).toContain('not verified them: worker-2.');
     hosts.forget('worker-2/off');
     hosts.happen('worker-2/hostname', 'billing-db\n');
     expect(expectExitStatus(1, start('--to 1'))).toMatch(
@@ -157,6 +157,16 @@ it('asks before a plan takes a new host whose port is in use', () => {
     'master-4: another process is listening on port 6443',
   );
   expect(filesOn(hosts, 'master-4')).toEqual(before);
+});
+
+it.each([
+  ['worker-1', design(0)],
+  ['master-3', design(1, {}, 2)],
+])('names %s and asks, before a plan to an outdated target removes it', (name, target) => {
+  const hosts = installedHosts(design(1));
+  const said = expectExitStatus(3, planOn(hosts, design(1), target)('', ''));
+  expect(said).toMatch(new RegExp(`drains and resets ${name}\\b.*\\nType “yes”`));
+  expect(hosts.read(`${name}/node`)).toBeDefined();
 });
 
 describe('a cluster that was upgraded manually', () => {
