@@ -182,6 +182,22 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
     expect((await type([copy])) || printed()).toBe(true);
   });
 
+  it.each([
+    ['one worker fewer', (text: string) => `${text}10.0.0.77 worker-7\n`, false],
+    ['a replaced worker', (text: string) => text.replace('worker-1', 'worker-7'), true],
+  ])('compares the hosts of an existing cluster with a design that has %s', async (_, edit, ok) => {
+    const hosts = hostInUse(designs['stacked etcd'](), 'master-2', {});
+    const { type, printed, fileOn } = hosts;
+    expect((await type([copy])) || printed()).toBe(true);
+    const names = fileOn('/etc/kubernetes/quorate-hosts');
+    write(names, edit(readFileSync(names, 'utf8')));
+    write(fileOn('/etc/kubernetes/admin.conf'), '');
+    expect(await type([copy])).toBe(ok);
+    expect(readFileSync(names, 'utf8').includes('worker-7')).toBe(!ok);
+    expect(/does not match the cluster[^]*--drop worker-7\n/.test(printed())).toBe(!ok);
+    expect((await type([typedStep('sh tools/copy.sh --drop worker-7')])) || printed()).toBe(true);
+  });
+
   it('copies to no host while one cannot be checked', async () => {
     const { type, printed, root } = unpackConfigFiles(designs['stacked etcd']());
     writeFileSync(`${root}/hosts/worker-1`, '');

@@ -21,7 +21,7 @@ export const hostNeeds = {
   name: [
     "name=$(uname -n | tr '[:upper:]' '[:lower:]')",
     '[ "$name" = "$host" ] || [ "${name%%.*}" = "$host" ] || [ "$name" = "${host%%.*}" ] ||',
-    '    wrong "this is $name, but these files are for $host: if this is the right host, run hostnamectl set-hostname $host, or else correct the name or address in the design"',
+    '    wrong "this is $name, but these files are for $host: check its name and address in the design. Only if this is the right host, run hostnamectl set-hostname $host there"',
   ],
   address: [
     '[ -n "$(ip -o address show to "$address")" ] ||',

@@ -21,6 +21,7 @@ import {
 } from '../distribution-configs/rancher.ts';
 import { etcdEnvPath, etcdUnitPath } from '../etcd/etcd.ts';
 import type { BundleFile } from '../exporter.ts';
+import { hostsFragment } from '../kubernetes/node-settings.ts';
 import { nodeVersionTag } from '../kubernetes/versions.ts';
 import { keepalivedConfPath } from '../load-balancer/keepalived.ts';
 import { hasAuditPolicy } from '../shell/audit-policy.ts';
@@ -62,8 +63,28 @@ const checkVersion = defineFunction('check_version TAG', [
   '    echo "This master runs Kubernetes $running, but would get the config files for $1"',
   '    echo "  If the design is outdated, run quorate edit DESIGN --set cluster.kubernetesVersion=${running#v}, and export again. To upgrade the cluster, use quorate plan."',
   'fi',
-  'losses=$losses${losses:+,}$running',
+  'note_outdated "$running"',
 ]);
+
+/** A master has the host names of its last copy. If more go than come, the design may be an older one. */
+const checkHostNames = defineFunction('check_host_names OLD NEW', [
+  '[ -e /etc/kubernetes/admin.conf ] && [ -f "$1" ] || return 0',
+  `gone=$(awk -v drop=",$drop," '!/^[0-9a-f:]/ { next } NR == FNR { new[$2]; next } { old[$2] } END {`,
+  '    for (name in new) balance--; for (name in old) balance++',
+  `    for (name in old) if (balance > 0 && !(name in new) && !index(drop, "," name ",")) print name }' "$2" "$1" |`,
+  "    tr -cd 'A-Za-z0-9._\\n-' | sort | paste -sd , -)",
+  '[ -n "$gone" ] || return 0',
+  'echo "$1 would lose hosts that the design does not have: $gone"',
+  'echo "  If these hosts are still in the cluster, the design is outdated: add them, and export again."',
+  'note_outdated "$gone"',
+]);
+
+const outdatedDesignChecks = [
+  'note_outdated() { echo Outdated; losses=$losses${losses:+,}$1; }',
+  ...runningVersionFunction,
+  ...checkVersion,
+  ...checkHostNames,
+];
 
 const versionCheckLines = (cluster: Cluster, { name, controlPlane }: SiteHost): string[] =>
   controlPlane === undefined || !isPlainKubeadm(cluster)
@@ -75,7 +96,8 @@ const versionCheckLines = (cluster: Cluster, { name, controlPlane }: SiteHost): 
 /**
  * Defines `print_check HOST`, which prints a script for that host. The script changes nothing. It
  * prints “Leaves PATH alone” for each file that is not to be copied, and each loss of the others.
- * Its last line is “Losses: LIST” if there is one. “Left over: PATH” names a manifest of an earlier
+ * Its last line is “Losses: LIST” if there is one, and “Outdated” says that the design seems to be
+ * older than the cluster. “Left over: PATH” names a manifest of an earlier
  * export, which a server would apply. `print_name_check HOST` prints only its first part, which says
  * “Wrong host: …” on a host with another name.
  * @param filesByHost the files of each host by their path
@@ -92,10 +114,12 @@ export function printCheckFunction(
   const ofNodes = isRunning ? paths.filter(isRancherFile) : [];
   const ofEtcd = isRunningCluster(topology) && paths.includes(etcdEnvPath);
   const mayStay = [auditPolicyFile, ...ofNodes, ...(ofEtcd ? [etcdEnvPath, etcdUnitPath] : [])];
-  const checked = paths.filter((path) => canLoseSomething(path) || mayStay.includes(path));
+  const isKubeadm = isPlainKubeadm(topology.cluster);
+  const compared = [...mayStay, ...(isKubeadm ? [hostsFragment] : [])];
+  const checked = paths.filter((path) => canLoseSomething(path) || compared.includes(path));
   const onHost = [
     ...lossFunctions,
-    ...(isPlainKubeadm(topology.cluster) ? [...runningVersionFunction, ...checkVersion] : []),
+    ...(isKubeadm ? outdatedDesignChecks : []),
     'new=$(mktemp)',
     `trap 'rm "$new"' EXIT`,
     ...(isRunning ? [`is_own() { [ -e "$1" ] && ! ${isExported('"$1"')}; }`] : []),
@@ -111,6 +135,9 @@ export function printCheckFunction(
           ]
         : []),
       ...(ofEtcd ? leaveOwnEtcd : []),
+      ...(isKubeadm
+        ? [`elif [ "$1" = ${hostsFragment} ]; then`, '    check_host_names "$1" "$new"']
+        : []),
       'else',
       '    find_losses "$1" "$new"',
       'fi',
@@ -199,7 +226,10 @@ export const checkChosenHosts = (scriptPath: string): string[] => [
   'fi',
   `! grep -q '^Left over: ' "$work"/* || die "Nothing was copied. Remove these files, and run the script again."`,
   'losses=$(cat "$work"/* | list_losses)',
-  'if [ -n "$losses" ]; then',
+  `if grep -qx Outdated "$work"/*; then`,
+  '    echo "copy.sh: Nothing was copied, because the design does not match the cluster. Update the design as described above, and export again." >&2',
+  '    die "Only if you have checked that the design is right, and accept everything listed above, run: $again --drop ${drop:+$drop,}$losses${1:+ $*}"',
+  'elif [ -n "$losses" ]; then',
   '    echo "copy.sh: Nothing was copied. To keep these, see the section on hosts in use in OPERATIONS.md." >&2',
   '    die "If you want to lose them all, run: $again --drop ${drop:+$drop,}$losses${1:+ $*}"',
   'fi',
