@@ -160,11 +160,11 @@ it('asks before a plan takes a new host whose port is in use', () => {
 });
 
 it.each([
-  ['worker-1', design(0)],
-  ['master-3', design(1, {}, 2)],
-])('names %s and asks, before a plan to an outdated target removes it', (name, target) => {
-  const hosts = installedHosts(design(1));
-  const said = expectExitStatus(3, planOn(hosts, design(1), target)('', ''));
+  ['worker-1', design(1), design(0)],
+  ['master-4', design(0, {}, 4), design(0)],
+])('names %s and asks, before a plan to an outdated target removes it', (name, from, target) => {
+  const hosts = installedHosts(from);
+  const said = expectExitStatus(3, planOn(hosts, from, target)('', ''));
   expect(said).toMatch(new RegExp(`drains and resets ${name}\\b.*\\nType “yes”`));
   expect(hosts.read(`${name}/node`)).toBeDefined();
 });
