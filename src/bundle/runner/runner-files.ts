@@ -55,7 +55,8 @@ export function runnerFiles(kind: RunnerKind, header: string, language: Language
     ...runnerParts[kind].map((name) =>
       runnerScriptFile(name, 'shellcheck disable=SC1112,SC2016,SC2034,SC2154'),
     ),
-    runnerScriptFile('ask-host'),
+    // `$host` comes from the script `on`.
+    runnerScriptFile('ask-host', 'shellcheck disable=SC2154'),
     ...(kind === 'setup' ? [runnerScriptFile('reset-host')] : []),
   ];
 }
