@@ -7,14 +7,14 @@ const design = designFromPastedHosts(
 );
 
 /** Texts that `tracedValuesIn` finds. Most have a form that no pattern takes for a password. */
-const traced = (start: string) =>
+const tracedText = (start: string) =>
   fc
     .tuple(fc.constantFrom('', '/', '<', 'true ', 'on loan, '), fc.constantFrom(...'abc'))
     .map(([before, letter]) => `${before}zq${start}${letter}`);
 
-const cells = (fact: string, column: string, start: string) =>
+const storedCells = (fact: string, column: string, start: string) =>
   fc
-    .tuple(...design.hosts.map(() => fc.option(traced(start), { freq: 4 })))
+    .tuple(...design.hosts.map(() => fc.option(tracedText(start), { freq: 4 })))
     .map((all) =>
       all.flatMap((cell, at) =>
         cell ? { fact, element: design.hosts[at]!.id, column, cell } : [],
@@ -22,19 +22,19 @@ const cells = (fact: string, column: string, start: string) =>
     );
 
 const unknown = fc.tuple(
-  cells('column', 'Node', 'nod'),
-  cells('column', 'Login', 'log'),
-  cells('in-service', 'Status', 'sta'),
-  cells('in-service', 'Remark', 'rem'),
-  cells('merged-cells', 'Owner', 'own'),
-  cells('name-part', 'Name', 'nam'),
+  storedCells('column', 'Node', 'nod'),
+  storedCells('column', 'Login', 'log'),
+  storedCells('in-service', 'Status', 'sta'),
+  storedCells('in-service', 'Remark', 'rem'),
+  storedCells('merged-cells', 'Owner', 'own'),
+  storedCells('name-part', 'Name', 'nam'),
 );
 
 const leftOut = fc.array(
   fc.record({
     kind: fc.constantFrom('comment', 'guessed-shape', 'guessed-programs'),
     place: fc.constant('hosts:4'),
-    about: traced('com'),
+    about: tracedText('com'),
   }),
   { maxLength: 3 },
 );
