@@ -145,7 +145,7 @@ describeWith(['original-awk'], 'the scripts with the awk of macOS', () => {
     const refused = expectExitStatus(2, hosts.setup());
     expect(refused).toContain('would remove worker-1');
     hosts.unpack('plan', plan(from, to));
-    const changed = expectExitStatus(0, hosts.run('sh plan/change.sh', { input: 'shop\nyes\n' }));
+    const changed = expectExitStatus(0, hosts.run('sh plan/change.sh', { input: 'yes\n' }));
     expect(hosts.read('cluster/node.worker-1')).toBeUndefined();
     expect(installed + refused + changed).not.toContain('awk:');
   });
