@@ -81,6 +81,7 @@ jobs:
           docker run --detach --read-only --tmpfs /tmp -p 127.0.0.1:8080:8080 quorate
           get() { curl -fsS --retry 10 --retry-all-errors --retry-delay 1 "http://127.0.0.1:8080/$1"; }
           get '' | grep -F '<title>Quorate</title>'
+          get schema/topology-v3.schema.json | grep -F 'Quorate topology'
           get schema/topology-v2.schema.json | grep -F 'Quorate topology'
           get schema/topology-v1.schema.json | grep -F 'Quorate topology'
 

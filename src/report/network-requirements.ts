@@ -2,6 +2,7 @@ import { hostsOf } from '../design/graph/domains.ts';
 import { nameOf } from '../design/graph/name-of.ts';
 import { domainOfKind, votersOf, type TopologyIndex } from '../design/graph/topology-index.ts';
 import { vipHostsOf, virtualIps } from '../design/graph/virtual-ips.ts';
+import { zonesThatNeedLinks } from '../design/graph/zone-links.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
 import { isLikelyInCloud } from '../design/model/network/environment.ts';
 import { hasDevices } from '../design/model/schema/endpoint-traits.ts';
@@ -14,9 +15,9 @@ import { hostNetworksOf, type HostNetwork } from './host-networks.ts';
 import { exportedHostName, nameHosts, namesAsRanges } from './host-sets.ts';
 import {
   apiRecordOf,
+  describeSingleUplinks,
   isSiteFailoverOpen,
   isStatedValue,
-  linesBetweenZones,
   siteFailoverRequests,
 } from './network-section.ts';
 
@@ -43,8 +44,8 @@ const texts = localizedTexts({
   appliance: 'Set up the load balancer {name} as “Network” describes.',
   failover:
     'Its address must move to another site if one is lost. Tell the architect how it moves.',
-  lines:
-    'Connect {sites} so that any two of them reach each other while another is down. None of them may depend on a single line to one of the others.',
+  links:
+    'Provide independent links between {sites}, so that any two still reach each other while another is down. None of them may have its only uplink in one of the others.',
   roundTrip: 'Keep the round-trip time between {sites} below {most} ms.',
   stated: 'The design expects {times}.',
   time: '{time} ms between {from} and {to}',
@@ -73,7 +74,7 @@ export function networkRequirements(index: TopologyIndex): Inline[] {
     ...vipReservations(index),
     ...endpoints.filter(hasDevices).map((each) => applianceRequirement(index, each)),
     ...dnsRecords(index),
-    ...lineRequirements(index),
+    ...linkRequirements(index),
     ...etcdClusters.flatMap((each) => roundTripLimits(index, each)),
     texts.firewalls,
   ];
@@ -142,12 +143,11 @@ function dnsRecords(index: TopologyIndex): Message[] {
   return [joinSentences(message(text, { name: name ?? '', addresses }), healthChecks)];
 }
 
-function lineRequirements(index: TopologyIndex): Message[] {
-  const { zones = [], behind = [] } = linesBetweenZones(index) ?? {};
-  const meshed = zones.filter(({ through }) => through === undefined);
+function linkRequirements(index: TopologyIndex): Message[] {
+  const zones = zonesThatNeedLinks(index);
   return [
-    ...(meshed.length > 2 ? [message(texts.lines, { sites: siteNames(meshed) })] : []),
-    ...behind,
+    ...(zones[0] ? [message(texts.links, { sites: siteNames(zones) })] : []),
+    ...describeSingleUplinks(index),
   ];
 }
 

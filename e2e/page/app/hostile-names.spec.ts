@@ -25,7 +25,7 @@ const typed = hostile.slice(4, 8);
 /** A design of that many masters and load balancers, each named by one of the names. */
 function designOf(names: readonly string[]): string {
   return JSON.stringify({
-    apiVersion: 'quorate/v2',
+    apiVersion: 'quorate/v3',
     kind: 'Topology',
     metadata: { name: names[4], description: names.join('\n') },
     cluster: { clusterName: names[2], endpoint: names[0] },

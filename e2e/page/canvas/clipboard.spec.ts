@@ -13,7 +13,7 @@ test('a zone is copied to another tab and back, in one step', async ({
   await canvas.select(canvas.shape('zone', 'zone-c'));
   await page.keyboard.press('Control+c');
   const text = await page.evaluate(() => navigator.clipboard.readText());
-  expect(JSON.parse(text)).toMatchObject({ apiVersion: 'quorate/v2', part: {} });
+  expect(JSON.parse(text)).toMatchObject({ apiVersion: 'quorate/v3', part: {} });
 
   const other = new DesignerPage(await context.newPage());
   await other.open();

@@ -92,7 +92,7 @@ test('a Mermaid file with an error shows its position; one without diagrams says
 });
 
 const whole = {
-  apiVersion: 'quorate/v2',
+  apiVersion: 'quorate/v3',
   kind: 'Topology',
   metadata: { name: 'x' },
   hosts: [{ id: 'h1', name: 'h1' }],
@@ -140,7 +140,7 @@ test('ten files are listed together, with one message for the unreadable ones', 
     { name: 'a.topology.json', content: json({ metadata: { name: 'first' } }) },
     {
       name: 'b.topology.yaml',
-      content: 'apiVersion: quorate/v2\nkind: Topology\nmetadata: {name: second}\n',
+      content: 'apiVersion: quorate/v3\nkind: Topology\nmetadata: {name: second}\n',
     },
     page,
     ...Array.from({ length: 7 }, (_, n) => ({ name: `bad-${n}.json`, content: '{"kind": ' })),

@@ -7,7 +7,7 @@ import { DesignerPage } from '../../support/pages/designer-page.ts';
 test.use({ fileAccess: true });
 
 const yaml = `# Kept in git.
-apiVersion: quorate/v2
+apiVersion: quorate/v3
 kind: Topology
 metadata:
   name: prod # the big one

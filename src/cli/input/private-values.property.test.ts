@@ -55,7 +55,7 @@ it.each([
       startWith(source, stored);
       expect(hiddenValuesIn(await printedBy(line), '')).toEqual([]);
       const saved: unknown = parse(readFileSync(target, 'utf8'));
-      expect(saved).toMatchObject({ apiVersion: 'quorate/v2' });
+      expect(saved).toMatchObject({ apiVersion: 'quorate/v3' });
       expect(lostStrings(stored, saved)).toEqual([]);
     }),
     { numRuns: 5 },

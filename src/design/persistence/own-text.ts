@@ -1,6 +1,6 @@
 import { parseTopology } from '../model/parsing/parse-topology.ts';
 import type { Topology } from '../model/topology.ts';
-import { migrateDocument } from './migrations/from-v1.ts';
+import { migrateDocument } from './migrations/migrate.ts';
 
 /**
  * Returns a design as text for the browser's storage. It is written after every edit, so it must be

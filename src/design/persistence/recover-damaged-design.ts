@@ -1,7 +1,7 @@
 import { parseTopology } from '../model/parsing/parse-topology.ts';
 import type { Topology } from '../model/topology.ts';
 import { isRecord } from '../model/utils/is-record.ts';
-import { migrateDocument } from './migrations/from-v1.ts';
+import { migrateDocument } from './migrations/migrate.ts';
 
 /** The readable part of a damaged design. */
 export interface Rescued {

@@ -33,6 +33,7 @@ export const testIds = {
   toFill: 'to-fill',
   nextStep: 'next-step',
   step: 'step',
+  verdictNeeds: 'verdict-needs',
   verdictSentence: 'verdict-sentence',
   /** The part of the verdict bar that shows the availability of the API. */
   downtime: 'yearly-downtime',

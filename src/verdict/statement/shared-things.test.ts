@@ -7,7 +7,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import { twoRoomsAndOffice } from '../../testing/designs/two-rooms.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { describeCost } from '../advice/cost.ts';
-import { unknownLines } from '../unknown/line-question.ts';
+import { unknownLinks } from '../unknown/links-question.ts';
 import { questionOf } from '../unknown/questions.ts';
 import { placementUnknowns } from './place-facts.ts';
 import { sayVerdict } from './say-verdict.ts';
@@ -47,7 +47,7 @@ it('asks no template and no cloud design for a line', () => {
   const rooms = twoRoomsAndOffice();
   const inCloud = { ...rooms, cluster: { ...rooms.cluster, environment: 'aws' as const } };
   const designs = [inCloud, ...templates.map((each) => each.build())];
-  expect(designs.flatMap((each) => unknownLines(indexTopology(each)))).toEqual([]);
+  expect(designs.flatMap((each) => unknownLinks(indexTopology(each)))).toEqual([]);
 });
 
 it.each([undefined, true, false])(

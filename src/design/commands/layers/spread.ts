@@ -5,7 +5,7 @@ import { domainsOfKind } from '../../graph/domains.ts';
 import type { DesignDraft } from '../draft.ts';
 import { ensureNestedDomain } from './places.ts';
 import { relocateHost } from './relocate.ts';
-import { addLocationLike, spreadLayer } from './spread-layer.ts';
+import { addLocationLike, proposeLocationLike, spreadLayer } from './spread-layer.ts';
 
 /** Spreads the voters so that quorum survives the loss of any domain of the kind. */
 export function spreadVoters(
@@ -19,7 +19,7 @@ export function spreadVoters(
 
 /** Spreads etcd members, masters and load balancers evenly over three zones. */
 export function spreadOverThreeZones(draft: DesignDraft): void {
-  ensureZones(draft, 3);
+  proposeZones(draft, 3);
   const { etcdMembers, learners, controlPlanes, loadBalancers } = draft.index;
   for (const layer of [
     etcdMembers.filter(({ id }) => !learners.has(id)),
@@ -29,11 +29,15 @@ export function spreadOverThreeZones(draft: DesignDraft): void {
     spreadLayer(draft, layer, 'zone', Math.ceil(layer.length / 3));
 }
 
-/** Adds zones until the design has `count` of them. */
-export function ensureZones(draft: DesignDraft, count: number): void {
+/** Adds zones that the user already has, until the design has `count` of them. */
+export function ensureZones(draft: DesignDraft, count: number, add = addLocationLike): void {
   const zones = domainsOfKind(draft.index, 'zone');
-  for (let n = zones.length; n < count; n += 1)
-    addLocationLike(draft, zones[0] ?? { kind: 'zone', name: '' });
+  for (let n = zones.length; n < count; n += 1) add(draft, zones[0] ?? { kind: 'zone', name: '' });
+}
+
+/** Adds zones that the user must provide, until the design has `count` of them. */
+export function proposeZones(draft: DesignDraft, count: number): void {
+  ensureZones(draft, count, proposeLocationLike);
 }
 
 /** Moves the host of a component to a domain, unless it is already directly in it. */

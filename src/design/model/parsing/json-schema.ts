@@ -4,7 +4,7 @@ import { z } from '../schema/z.ts';
 import { topologySchema } from '../topology.ts';
 
 /** Path of the published schema, relative to the site root. */
-export const jsonSchemaPath = 'schema/topology-v2.schema.json';
+export const jsonSchemaPath = 'schema/topology-v3.schema.json';
 
 /**
  * The JSON Schema of a topology file as a user writes it: fields with a default are optional. JSON
@@ -17,7 +17,7 @@ export function topologyJsonSchema(): Record<string, unknown> {
     target: 'draft-7',
     override: addFieldDocs,
   });
-  return { title: 'Quorate topology, version 2', ...schema };
+  return { title: 'Quorate topology, version 3', ...schema };
 }
 
 const tables: readonly PropertyTable[] = Object.values(properties);

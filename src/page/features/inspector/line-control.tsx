@@ -11,7 +11,7 @@ import { texts } from './texts.ts';
 /** The options that are no zone. An id never begins with a hyphen. */
 const [unstated, toEach] = ['-', '-each'];
 
-/** Chooses `through` or `ownLines` of a zone. A design with one zone has no line. */
+/** Chooses `through` or `ownLines` of a zone. A design with one zone has no links. */
 export function LineControl(props: ControlProps): ReactElement | null {
   const t = useTexts(texts);
   const write = useSilentDispatch();

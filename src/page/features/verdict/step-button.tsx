@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Command } from '../../../design/commands/command.ts';
 import { message, type Message, type Localized } from '../../../design/model/message.ts';
+import type { Fix } from '../../../verdict/diagnostics/diagnostic.ts';
 import { asSentences } from '../../../verdict/statement/statement.ts';
 import { markHostsAutoPlaced } from '../../platform/react/addition.ts';
 import { useEdit } from '../../platform/react/edit.ts';
@@ -58,6 +59,10 @@ export interface LineEdit {
    * verdict can depend on several questions.
    */
   readonly question?: Message | undefined;
+}
+
+export function editOfAnswer({ label, commands }: Fix, question?: Message): LineEdit {
+  return { label, question, command: { type: 'batch', label, commands } };
 }
 
 /** Returns a function that applies an edit of the verdict line. */

@@ -3,6 +3,7 @@ import { historyLimit, type History, type HistoryEntry } from '../../../design/c
 import { message } from '../../../design/model/message.ts';
 import { apiVersion, type Topology } from '../../../design/model/topology.ts';
 import { holdSameDesign } from '../../../design/persistence/canonical-text.ts';
+import { earlierFormats } from '../../../design/persistence/migrations/migrate.ts';
 import { parseStoredDesign, serialiseForStorage } from '../../../design/persistence/own-text.ts';
 import { lazyDatabase } from './database.ts';
 
@@ -28,8 +29,13 @@ const database = lazyDatabase<HistorySchema>('quorate-history', (db) => {
   db.createObjectStore('steps', { keyPath: 'designId' }).createIndex('savedAt', 'savedAt');
 });
 
-/** A tab with an earlier version writes its steps under the bare `designId`, and must not replace these. */
-const keyOf = (designId: string): string => `${designId} ${apiVersion}`;
+/** Each format has its own key, because a tab with an earlier version must not replace these steps. */
+const keyOf = (designId: string, format: string = apiVersion): string =>
+  format === 'quorate/v1' ? designId : `${designId} ${format}`;
+
+/** The keys under which earlier versions stored the steps of a design, newest first. */
+const earlierKeysOf = (designId: string): string[] =>
+  earlierFormats.map((format) => keyOf(designId, format)).toReversed();
 
 /**
  * Stores the undo steps of a design in this browser. IndexedDB keeps the parts that steps share only
@@ -49,7 +55,7 @@ export async function saveUndoSteps(
     past: past.slice(-most.steps),
     future: future.slice(0, most.steps),
   });
-  await store.delete(designId);
+  await Promise.all(earlierKeysOf(designId).map((key) => store.delete(key)));
   const oldest = await store.index('savedAt').getAllKeys();
   await Promise.all(oldest.slice(0, -most.designs).map((key) => store.delete(key)));
   await transaction.done;
@@ -61,7 +67,8 @@ export async function loadUndoSteps(
   text: string,
 ): Promise<UndoSteps | undefined> {
   const db = await database();
-  const row = (await db.get('steps', keyOf(designId))) ?? (await db.get('steps', designId));
+  const keys = [keyOf(designId), ...earlierKeysOf(designId)];
+  const row = (await Promise.all(keys.map((key) => db.get('steps', key)))).find(Boolean);
   return row && undoStepsEndingAt(text, row);
 }
 
@@ -94,5 +101,7 @@ function readSteps(steps: readonly HistoryEntry[]): HistoryEntry[] | undefined {
 
 export async function deleteUndoSteps(designId: string): Promise<void> {
   const db = await database();
-  await Promise.all([keyOf(designId), designId].map((key) => db.delete('steps', key)));
+  await Promise.all(
+    [keyOf(designId), ...earlierKeysOf(designId)].map((key) => db.delete('steps', key)),
+  );
 }

@@ -1,7 +1,7 @@
 import { DesignDraft } from '../../../design/commands/draft.ts';
 import { addVoter, growLayer } from '../../../design/commands/layers/grow.ts';
 import { enoughLocations, spreadLayer } from '../../../design/commands/layers/spread-layer.ts';
-import { ensureZones, spreadVoters } from '../../../design/commands/layers/spread.ts';
+import { proposeZones, spreadVoters } from '../../../design/commands/layers/spread.ts';
 import { votersOf } from '../../../design/graph/topology-index.ts';
 import type { Component } from '../../../design/model/topology.ts';
 import { evaluateScenario } from '../../analysis/evaluate.ts';
@@ -19,7 +19,7 @@ export function makeZoneLossSurvivable(draft: DesignDraft, zone: string): void {
   const spread = (layer: readonly Component[]): void =>
     spreadLayer(draft, layer, 'zone', layer.length - 1);
   for (const cluster of failsWith('no-quorum') ? draft.index.topology.etcdClusters : []) {
-    ensureZones(draft, enoughLocations);
+    proposeZones(draft, enoughLocations);
     if (votersOf(draft.index, cluster).length % 2 === 0) addVoter(draft, cluster);
     spreadVoters(draft, cluster, 'zone');
   }

@@ -1,6 +1,6 @@
 import { apiComponents, domainsOfKind, groupByDomain } from '../../../graph/domains.ts';
 import { DesignDraft } from '../../draft.ts';
-import { ensureZones, spreadOverThreeZones } from '../../layers/spread.ts';
+import { proposeZones, spreadOverThreeZones } from '../../layers/spread.ts';
 import { spreadVotersIntoZone } from '../../layers/witness.ts';
 import { votersOf, type TopologyIndex } from '../../../graph/topology-index.ts';
 import { localizedTexts, message } from '../../../model/message.ts';
@@ -33,7 +33,7 @@ function* witnessOffers(index: TopologyIndex, cluster: EtcdCluster): Iterable<Of
   const { groups, outside } = groupByDomain(index, voters, 'zone');
   if (voters.length > mostTouched || groups.length !== 2 || outside.length > 0) return;
   const draft = new DesignDraft(index);
-  ensureZones(draft, 3);
+  proposeZones(draft, 3);
   const used = new Set(groups.map(({ domain }) => domain.id));
   const zone = domainsOfKind(draft.index, 'zone').find(({ id }) => !used.has(id));
   if (zone === undefined) return;

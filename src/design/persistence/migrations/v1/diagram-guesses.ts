@@ -1,5 +1,5 @@
-import { privateValueKey } from '../../model/provenance/private-values.ts';
-import { isRecord, type Fields } from '../../model/utils/is-record.ts';
+import { privateValueKey } from '../../../model/provenance/private-values.ts';
+import { isRecord, type Fields } from '../../../model/utils/is-record.ts';
 
 const isDiagramGuess = (entry: unknown): entry is Fields =>
   isRecord(entry) &&

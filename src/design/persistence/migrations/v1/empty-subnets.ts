@@ -1,4 +1,5 @@
-import { isRecord, type Fields } from '../../model/utils/is-record.ts';
+import { isRecord, type Fields } from '../../../model/utils/is-record.ts';
+import { listIn } from '../raw-values.ts';
 
 const templateSubnet = '10.0.0.0/24';
 
@@ -30,5 +31,3 @@ export function withoutEmptyStretchedSubnets(document: Fields): Fields {
     checks: { ...checks, examples: [...examples, templateSubnet] },
   };
 }
-
-const listIn = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);

@@ -1,6 +1,6 @@
-import { newStorageId } from '../../model/storage.ts';
-import { isRecord, type Fields } from '../../model/utils/is-record.ts';
-import { locationKey } from '../../model/wording/location-name.ts';
+import { newStorageId } from '../../../model/storage.ts';
+import { isRecord, type Fields } from '../../../model/utils/is-record.ts';
+import { locationKey } from '../../../model/wording/location-name.ts';
 
 /**
  * Turns the names in `hosts[].storage` into failure domains of the kind `storage`, and moves

@@ -1,4 +1,4 @@
-import { isRecord, type Fields } from '../../model/utils/is-record.ts';
+import { isRecord, type Fields } from '../../../model/utils/is-record.ts';
 
 /** Removes `locked` from the positions in `layout`. It has no effect, and would count as a misspelt key. */
 export function withoutLockedShapes(document: Fields): Fields {

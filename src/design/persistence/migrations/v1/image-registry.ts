@@ -2,8 +2,8 @@ import {
   customImageRegistry,
   withoutKubeadmField,
   type KubeadmFields,
-} from '../../model/control-plane/kubeadm-fields.ts';
-import { isRecord, type Fields } from '../../model/utils/is-record.ts';
+} from '../../../model/control-plane/kubeadm-fields.ts';
+import { isRecord, type Fields } from '../../../model/utils/is-record.ts';
 
 /**
  * Moves kubeadm's `imageRepository` from `cluster.kubeadm` to `cluster.imageRegistry`. If that is

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { emptyTopology, type Topology } from '../../model/topology.ts';
-import { readDocument } from '../read-document.ts';
-import { rewriteDocument } from '../rewrite-document.ts';
-import { shortHashOfDesignText, shortTopologyHash } from '../topology-hash.ts';
-import { writeDocument } from '../write-document.ts';
-import { migrateDocument } from './from-v1.ts';
+import { emptyTopology, type Topology } from '../../../model/topology.ts';
+import { readDocument } from '../../read-document.ts';
+import { rewriteDocument } from '../../rewrite-document.ts';
+import { shortHashOfDesignText, shortTopologyHash } from '../../topology-hash.ts';
+import { writeDocument } from '../../write-document.ts';
+import { migrateDocument } from '../migrate.ts';
 
 const head = { apiVersion: 'quorate/v1', kind: 'Topology', metadata: { name: 'shop' } };
 const cluster = { kubernetesVersion: '1.34.1' };
@@ -81,7 +81,7 @@ describe('a file of quorate/v1', () => {
 
   it('keeps its hash', () => {
     const design = emptyTopology('shop');
-    const old = writeDocument(design).replace('quorate/v2', 'quorate/v1');
+    const old = writeDocument(design).replace('quorate/v3', 'quorate/v1');
     expect(shortTopologyHash(designIn(old))).toBe(shortHashOfDesignText(old));
   });
 
@@ -111,7 +111,7 @@ describe('a file of quorate/v1', () => {
         lines([
           '# Production',
           'kind: Topology',
-          'apiVersion: quorate/v2 # see the wiki',
+          'apiVersion: quorate/v3 # see the wiki',
           'checks:',
           '  # From the old cluster',
           '  # in March',
@@ -129,7 +129,7 @@ describe('a file of quorate/v1', () => {
   );
 });
 
-it.each([{ apiVersion: 'quorate/v2', checks: { runningVersion: '1.34.1' } }, 'text', null])(
+it.each([{ apiVersion: 'quorate/v3', checks: { runningVersion: '1.34.1' } }, 'text', null])(
   'leaves %j as it is',
   (value) => {
     expect(migrateDocument(value)).toBe(value);

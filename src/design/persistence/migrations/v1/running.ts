@@ -1,4 +1,4 @@
-import { isRecord, type Fields } from '../../model/utils/is-record.ts';
+import { isRecord, type Fields } from '../../../model/utils/is-record.ts';
 
 /**
  * Sets `checks.running` and removes `checks.imported`. In v1, a file without `running` showed only by

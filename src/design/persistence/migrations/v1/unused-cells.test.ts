@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { designFromPastedHosts } from '../../../testing/edits/pasted-rows.ts';
-import { judge } from '../../../verdict/judge/judge.ts';
-import { indexTopology } from '../../graph/topology-index.ts';
-import { publishableDesign } from '../../model/secrets/publishable-design.ts';
-import { topologySchema } from '../../model/topology.ts';
+import { designFromPastedHosts } from '../../../../testing/edits/pasted-rows.ts';
+import { judge } from '../../../../verdict/judge/judge.ts';
+import { indexTopology } from '../../../graph/topology-index.ts';
+import { publishableDesign } from '../../../model/secrets/publishable-design.ts';
+import { topologySchema } from '../../../model/topology.ts';
 import { withPrivateCells } from './unused-cells.ts';
 
 const rows = [1, 2, 3].map((n) => `cp${n},10.0.0.${n},master+etcd,r${n}\n`).join('');

@@ -1,7 +1,7 @@
-import { createCellMask } from '../../model/provenance/unused-cells.ts';
-import { privateValueKey, unusedCellFact } from '../../model/provenance/private-values.ts';
-import { shapeColumn } from '../../model/provenance/unknown-facts.ts';
-import { isRecord, type Fields } from '../../model/utils/is-record.ts';
+import { createCellMask } from '../../../model/provenance/unused-cells.ts';
+import { privateValueKey, unusedCellFact } from '../../../model/provenance/private-values.ts';
+import { shapeColumn } from '../../../model/provenance/unknown-facts.ts';
+import { isRecord, type Fields } from '../../../model/utils/is-record.ts';
 
 const recordsIn = (list: unknown): Fields[] => (Array.isArray(list) ? list.filter(isRecord) : []);
 

@@ -1,0 +1,36 @@
+import { ChevronDown } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { message } from '../../../design/model/message.ts';
+import { describeNeeds } from '../../../verdict/statement/statement.ts';
+import { useDocument, useText } from '../../platform/react/workspace.tsx';
+import type { Assessment } from '../../store/assessment.ts';
+import { Menu } from '../../ui/menu.tsx';
+import { testIds } from '../../ui/test-ids.ts';
+import { LineMenuEntries } from './line-menu.tsx';
+import { editOfAnswer } from './step-button.tsx';
+import styles from './verdict.module.css';
+
+const heading = message({ en: 'If your network is different, choose what applies:' });
+
+/** What the verdict needs from the network. A click offers the edits which say that it is not true. */
+export function NetworkNeeds({ assessment }: { assessment: Assessment }): ReactNode {
+  const { say } = useText();
+  const readOnly = useDocument((state) => state.readOnly);
+  const { statement, networkCorrections = [] } = assessment;
+  const needs = describeNeeds(statement);
+  if (needs === undefined) return null;
+  const props = { className: styles['needs'], 'data-testid': testIds.verdictNeeds };
+  if (readOnly || networkCorrections.length === 0) return <span {...props}>{say(needs)}</span>;
+  const choices = networkCorrections.map((each) => editOfAnswer(each));
+  return (
+    <Menu
+      trigger={
+        <button type="button" {...props}>
+          {say(needs)}
+          <ChevronDown size={12} aria-hidden />
+        </button>
+      }
+      menu={<LineMenuEntries heading={heading} choices={choices} />}
+    />
+  );
+}
