@@ -1,4 +1,4 @@
-apiVersion: quorate/v2
+apiVersion: quorate/v3
 kind: Topology
 metadata:
   name: one-master

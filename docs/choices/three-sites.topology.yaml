@@ -1,4 +1,4 @@
-apiVersion: quorate/v2
+apiVersion: quorate/v3
 kind: Topology
 metadata:
   name: three-sites
@@ -21,12 +21,15 @@ failureDomains:
   - id: zone-1
     kind: zone
     name: east
+    ownLines: true
   - id: zone-2
     kind: zone
     name: west
+    ownLines: true
   - id: zone-3
     kind: zone
     name: north
+    ownLines: true
 hosts:
   - id: host-1
     name: lb-1
