@@ -68,8 +68,7 @@ const WALKS = [
     await enter(page, label('etcd backup target'), 's3://backup/prod');
     await click(page, label('Keep the suggestions'));
     await press(page, 'show-problems');
-    await click(page, /^(?:Same VLAN|同一 VLAN)$/);
-    await click(page, /^(?:It reaches each|两边都能连通)$/);
+    await click(page, label('Yes to both'));
     await press(page, 'show-files');
     await page.getByText(label('Ready to install')).waitFor();
     await page.getByText('maxconn').first().waitFor();

@@ -122,7 +122,7 @@ it('“Move etcd to its own hosts”', async () => {
     { name: `master-${at + 1}`, roles: ['master'] },
   ]);
   const answer = await design('etcd.json', { from, hosts });
-  expect(answer).toContain('Now: Survives any one host or zone, if an address can move');
+  expect(answer).toMatch(/Now: Survives any one host or zone, if .* share a VLAN/);
   expect(answer).toContain('Placement: Stacked → External');
   expect(answer).toContain('No errors or warnings');
 });

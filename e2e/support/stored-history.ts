@@ -33,3 +33,22 @@ export function storeStepsAsEarlierTab(): Promise<void> {
     };
   });
 }
+
+/** Runs in the page: turns the stored history into that of 0.14, which has another key and format. */
+export function storeStepsAsV2(): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const opening = indexedDB.open('quorate-history');
+    opening.onsuccess = () => {
+      const transaction = opening.result.transaction('steps', 'readwrite');
+      const store = transaction.objectStore('steps');
+      const reading: IDBRequest<object[]> = store.getAll();
+      reading.onsuccess = () => {
+        store.clear();
+        for (const row of reading.result)
+          store.put(JSON.parse(JSON.stringify(row).replaceAll('quorate/v3', 'quorate/v2')));
+      };
+      transaction.oncomplete = () => resolve(opening.result.close());
+      transaction.onerror = () => reject(transaction.error ?? new Error('not stored'));
+    };
+  });
+}

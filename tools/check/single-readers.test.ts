@@ -30,8 +30,7 @@ const readOf = (fields: string): RegExp =>
 it('lets only `shareLayer2` say whether sites share a layer-2 network', () => {
   expect(filesWith(readOf('stretched|segment'))).toEqual([
     'empty-subnets.ts', // migrates the subnet of a template
-    'example-values.ts', // clears the `stretched` of a template
-    'move-network.ts', // keeps the user's `stretched`
+    'network-needs.ts', // migrates that subnet to the zones
     'segments.ts',
     'vip-move-question.ts', // stores the answer
   ]);

@@ -1,4 +1,4 @@
-apiVersion: quorate/v2
+apiVersion: quorate/v3
 kind: Topology
 metadata:
   name: prod
@@ -22,10 +22,12 @@ failureDomains:
     kind: zone
     name: fra
     segment: net-1
+    ownLines: true
   - id: zone-2
     kind: zone
     name: muc
     segment: net-1
+    ownLines: true
   - id: zone-3
     kind: zone
     name: ber

@@ -31,13 +31,10 @@ test('the verdict leads from a list of hosts to a sound design, and to a slide',
   await page.getByRole('button', namedBy('hosts:paste.apply', { count: 10 })).click();
   await expect(verdict.sentence).toContainText('if the load balancers share a VIP');
   await answer(/^They do$/);
-  await expect(verdict.sentence).toContainText('an address can move');
-  await answer(/^Same VLAN$/);
+  await expect(verdict.sentence).toContainText('share a VLAN');
+  await answer(/^Yes to both$/);
   await expect(verdict.sentence).toContainText('share a subnet');
   await answer('Yes, 10.20.0.0/22');
-  await expect(verdict.sentence).toHaveText(/zone, if WITNESS has a line to each of FRA-1/);
-  await answer(/^Answer/);
-  await page.getByRole('menuitem', { name: 'It reaches each' }).click();
   await expect(verdict.sentence).toHaveText('Survives any one host or zone');
   for (const zone of ['FRA-1', 'WITNESS']) {
     expect(await canvas.shows(canvas.shape('zone', zone)), zone).toBe(true);

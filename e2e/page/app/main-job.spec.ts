@@ -66,6 +66,6 @@ test('zones after hosts take their share, and leave the hosts that the user plac
   await expect(buttonNamed(page, 'Move master-3 to a new zone')).toBeVisible();
   await dropZone();
   await expect(designer.toast('master-3 moved to zone-c.')).toBeVisible();
-  await buttonNamed(page, 'Same VLAN').click();
+  await buttonNamed(page, 'Yes to both').click();
   await expect(verdict.sentence).toHaveText('Survives any one host or zone');
 });

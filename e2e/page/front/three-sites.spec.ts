@@ -48,7 +48,7 @@ for (const front of ['dns', 'external'] as const) {
           : designer.chooseBalancerOf(front));
       },
       ...(front === 'external' ? answer('By DNS (GSLB)') : []),
-      ...answer('It reaches each'),
+      ...answer('Independent links'),
       () => designer.press('show-hosts'),
       () =>
         inspector.enter(

@@ -2,7 +2,7 @@ import { writeDocument } from '../../../src/design/persistence/write-document.ts
 import { twoRoomsAndOffice } from '../../../src/testing/designs/two-rooms.ts';
 import { expect, test } from '../../support/fixtures.ts';
 
-test('an array and a line are stated in the inspector, and fail with their room', async ({
+test('an array and an uplink are entered in the inspector, and fail with their room', async ({
   designer,
 }) => {
   const { page, canvas, inspector, simulation, verdict } = designer;
@@ -10,10 +10,10 @@ test('an array and a line are stated in the inspector, and fail with their room'
     name: 'rooms.topology.json',
     content: writeDocument(twoRoomsAndOffice([1])),
   });
-  await expect(verdict.sentence).toContainText('office has a line');
+  await expect(verdict.sentence).toContainText('have independent links');
   await page.getByRole('button', { name: 'Answer…' }).click();
-  await page.getByRole('menuitem', { name: 'It reaches each' }).click();
-  await expect(verdict.sentence).not.toContainText('office has a line');
+  await page.getByRole('menuitem', { name: 'Independent links' }).click();
+  await expect(verdict.sentence).not.toContainText('have independent links');
 
   await designer.runCommand('set-storage');
   const field = page.getByLabel('Shared storage', { exact: true });
@@ -30,7 +30,7 @@ test('an array and a line are stated in the inspector, and fail with their room'
   await expect(verdict.sentence).toHaveText(/^Survives/);
 
   await canvas.select(canvas.shape('zone', 'office'));
-  await page.getByRole('combobox', { name: 'Network lines' }).click();
+  await page.getByRole('combobox', { name: 'Links to other zones' }).click();
   await page.getByRole('option', { name: 'Only through b' }).click();
   await expect(canvas.shape('zone', 'office')).toContainText('via b');
 

@@ -1,6 +1,10 @@
 import { storageErrorMessage } from '../../../src/page/platform/storage/storage-fault.ts';
 import { expect, test } from '../../support/fixtures.ts';
-import { storedHistory, storeStepsAsEarlierTab } from '../../support/stored-history.ts';
+import {
+  storedHistory,
+  storeStepsAsEarlierTab,
+  storeStepsAsV2,
+} from '../../support/stored-history.ts';
 import { label, partOfLabel, wholeLabel } from '../../support/labels.ts';
 import { bytesOf, DesignerPage } from '../../support/pages/designer-page.ts';
 import { LibraryDriver } from '../../support/pages/library.ts';
@@ -22,25 +26,27 @@ test('an edit survives an immediate reload', async ({ unopened: designer }) => {
   await expect(canvas.shape('host', 'kept-host')).toBeVisible();
 });
 
-test('undo and redo work after a reload, also beside a tab of 0.13', async ({
-  unopened: designer,
-}) => {
-  const { canvas } = designer;
-  await designer.startFrom('single-master');
-  await canvas.rename(canvas.shapes('host').first(), 'first-name');
-  await canvas.rename(canvas.shape('host', 'first-name'), 'second-name');
-  await designer.undoButton().click();
-  await expect.poll(() => designer.page.evaluate(storedHistory)).toMatchObject({ redoSteps: 1 });
-  await designer.page.evaluate(storeStepsAsEarlierTab);
-  await designer.reload();
-  await expect(canvas.shape('host', 'first-name')).toBeVisible();
-  await designer.redoButton(/second-name/).click();
-  await expect(canvas.shape('host', 'second-name')).toBeVisible();
-  await designer.undoButton().click();
-  await designer.undoButton().click();
-  await expect(canvas.shape('host', 'first-name')).toHaveCount(0);
-  await expect(canvas.shapes('host')).toHaveCount(1);
-});
+for (const [title, storeOldSteps] of [
+  ['beside a tab of 0.13', storeStepsAsEarlierTab],
+  ['with the steps that 0.14 stored', storeStepsAsV2],
+] as const)
+  test(`undo and redo work after a reload, also ${title}`, async ({ unopened: designer }) => {
+    const { canvas } = designer;
+    await designer.startFrom('single-master');
+    await canvas.rename(canvas.shapes('host').first(), 'first-name');
+    await canvas.rename(canvas.shape('host', 'first-name'), 'second-name');
+    await designer.undoButton().click();
+    await expect.poll(() => designer.page.evaluate(storedHistory)).toMatchObject({ redoSteps: 1 });
+    await designer.page.evaluate(storeOldSteps);
+    await designer.reload();
+    await expect(canvas.shape('host', 'first-name')).toBeVisible();
+    await designer.redoButton(/second-name/).click();
+    await expect(canvas.shape('host', 'second-name')).toBeVisible();
+    await designer.undoButton().click();
+    await designer.undoButton().click();
+    await expect(canvas.shape('host', 'first-name')).toHaveCount(0);
+    await expect(canvas.shapes('host')).toHaveCount(1);
+  });
 
 test('after a crash, the last saved state is restored', async ({ unopened: designer, context }) => {
   const { page } = designer;

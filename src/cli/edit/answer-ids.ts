@@ -4,6 +4,7 @@ import { message, type Message } from '../../design/model/message.ts';
 import type { UnknownFact } from '../../design/model/provenance/unknown-facts.ts';
 import { fileSlug, uniqueNames } from '../../format/slug.ts';
 import { judge } from '../../verdict/judge/judge.ts';
+import { asSentences } from '../../verdict/statement/statement.ts';
 import { correctionsOf, yesToBothOf } from '../../verdict/unknown/network-answers.ts';
 import { questionOf, type FactAnswer } from '../../verdict/unknown/questions.ts';
 
@@ -45,11 +46,14 @@ function withIds(fact: UnknownFact, answers: readonly FactAnswer[]): AnswerWithI
   });
 }
 
-/** “Yes to both” after its two questions, if the verdict offers it. */
+/** “Yes to both” with what it confirms, if the verdict offers it. */
 export function yesToBoth(index: TopologyIndex): AnswerWithId[] {
   const both = yesToBothOf(index, judge(index).facts);
   if (both === undefined) return [];
-  const label = message({ en: '{one} {next}' }, { one: both.questions, next: both.label });
+  const label = message(
+    { en: '{one} {next}' },
+    { one: asSentences([both.label]), next: both.effect },
+  );
   return [{ ...both, label, id: 'network:yes' }];
 }
 

@@ -70,9 +70,7 @@ it('promises nothing that depends on an unknown fact', () => {
   const theirs = runCommands(mine, unstated, setAddress('host-lb2', '10.0.7.5'));
   const { after, isWorse } = compareVerdicts(mine, theirs);
   expect([after.state, isWorse]).toEqual(['depends', true]);
-  expect(renderMessage(after.sentence, 'en')).toMatch(
-    /, if an address can move between .* by ARP$/,
-  );
+  expect(renderMessage(after.sentence, 'en')).toMatch(/, if .* share a VLAN$/);
   expect(lossTexts(theirs)).toContain('zone-a works open');
 });
 

@@ -200,17 +200,17 @@ const stuck: readonly Case[] = [
   [
     'the standby',
     withBalancerPair().with(toOtherSubnet('10.0.7.1', 'host-lb2')),
-    /by ARP\. Otherwise: Fails if lb-1 is lost\./,
+    /share a VLAN\. Otherwise: Fails if lb-1 is lost\./,
   ],
   [
     'the first',
     withBalancerPair().with(toOtherSubnet('10.0.7.1', 'host-lb1')),
-    /by ARP\. Otherwise: No request reaches/,
+    /share a VLAN\. Otherwise: No request reaches/,
   ],
   [
     'IPv6',
     withBalancerPair().with(moveToIpv6).with(toOtherSubnet('fd00:7::1', 'host-lb2')),
-    /by ARP\. Otherwise: Fails if lb-1 is lost\./,
+    /share a VLAN\. Otherwise: Fails if lb-1 is lost\./,
   ],
   [
     'a master with kube-vip',

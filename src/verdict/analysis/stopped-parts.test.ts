@@ -18,7 +18,7 @@ function verdictTextOf(design: Topology): string {
 const vipOf = ({ endpoints }: Topology): VipEndpoint => endpoints[0] as VipEndpoint;
 
 const cases: readonly (readonly [string, (design: Topology) => void, RegExp])[] = [
-  ['nothing', () => undefined, /^Survives any one host or zone, if an address can move/],
+  ['nothing', () => undefined, /^Survives any one host or zone, if .* share a VLAN/],
   [
     'a load balancer in another subnet',
     ({ hosts, components }) => {
@@ -26,7 +26,7 @@ const cases: readonly (readonly [string, (design: Topology) => void, RegExp])[] 
       const second = components.findLast(({ kind }) => kind === 'load-balancer');
       hosts.find(({ id }) => id === second?.host)!.addresses = ['10.0.7.1'];
     },
-    /by ARP\. Otherwise: Fails if \S+ is lost\./,
+    /share a VLAN\. Otherwise: Fails if \S+ is lost\./,
   ],
   [
     'a service network in the other family',

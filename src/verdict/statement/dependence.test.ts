@@ -33,8 +33,7 @@ const vipAcrossZones = (
     });
 
 describe('a VIP whose hosts may be in two subnets', () => {
-  const both =
-    'Survives any one host or zone, if an address can move between FRA-1 and MUC-2 by ARP.';
+  const both = 'Survives any one host or zone, if FRA-1 and MUC-2 share a VLAN.';
 
   it.each<[string, TopologyBuilder, string]>([
     ['in two zones', vipAcrossZones(['10.20.1.5', '10.20.2.5'], '10.20.1.100'), both],
@@ -43,7 +42,7 @@ describe('a VIP whose hosts may be in two subnets', () => {
     [
       'with other names',
       vipAcrossZones(['192.0.2.5', '198.51.100.5'], '192.0.2.100', ['North', '机房二']),
-      'Survives any one host or zone, if an address can move between North and 机房二 by ARP.',
+      'Survives any one host or zone, if North and 机房二 share a VLAN.',
     ],
     [
       'without zones',
@@ -66,7 +65,7 @@ describe('a VIP whose hosts may be in two subnets', () => {
           Object.assign(hosts[2] ?? {}, { addresses: ['10.0.3.13'] });
           Object.assign(hosts[1] ?? {}, { addresses: ['10.0.2.12'] });
         }),
-      'Fails if master-1 is lost, unless an address can move between zone-a, zone-b and zone-c by ARP.',
+      'Fails if master-1 is lost, unless zone-a, zone-b and zone-c share a VLAN.',
     ],
     [
       'and a VIP outside both',
@@ -260,9 +259,7 @@ describe('a wide prefix length of a VIP', () => {
     ['with IPv6', ['fd00:0:0:1::5', 'fd00:0:0:2::5'], 'fd00:0:0:1::9', 48],
   ] as const)('does not show that zones share a subnet: %s', (_, addresses, vip, prefix) => {
     const design = wide(addresses, vip, prefix).build();
-    expect(conditionalVerdictText(design)).toMatch(
-      /zone, if an address can move between FRA-1 and MUC-2 by ARP\.$/,
-    );
+    expect(conditionalVerdictText(design)).toMatch(/zone, if FRA-1 and MUC-2 share a VLAN\.$/);
 
     const yes = answerFirstQuestion(design, 'Same VLAN');
     expect(yes.rules.filter((rule) => rule.startsWith('lb/vip'))).toEqual([]);
@@ -280,7 +277,7 @@ describe('a wide prefix length of a VIP', () => {
         for (const domain of failureDomains) domain.kind = 'region';
       })
       .build();
-    expect(conditionalVerdictText(design)).toMatch(/region, if .* by ARP\.$/);
+    expect(conditionalVerdictText(design)).toMatch(/region, if .* share a VLAN\.$/);
   });
 
   it('is enough inside one zone', () => {

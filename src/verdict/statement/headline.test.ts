@@ -14,11 +14,11 @@ it.each([
   ['single-master', 'Fails if master-1 is lost.'],
   [
     'stacked-3-zones',
-    'Survives any one host or zone. While a zone is down, the next failure can stop the API.',
+    'Survives any one host or zone. Needs one VLAN across zone-a and zone-b, and independent links between zone-a, zone-b and zone-c. While a zone is down, the next failure can stop the API.',
   ],
   [
     'stacked-5-2-2-1',
-    'Survives any two hosts or one zone. While a zone is down, the next failure can stop the API.',
+    'Survives any two hosts or one zone. Needs one VLAN across zone-a, zone-b and zone-c, and independent links between zone-a, zone-b and zone-c. While a zone is down, the next failure can stop the API.',
   ],
   [
     'bad-two-zones-2-1',
@@ -33,7 +33,7 @@ it('says the same in Chinese', () => {
     'zone-a 故障时，API 停止服务：3 个 etcd 成员只剩 1 个。能承受任意 1 台主机故障。',
   );
   expect(sentenceOf(template('stacked-3-zones'), 'zh')).toBe(
-    '能承受任意 1 台主机或 1 个可用区故障。一个可用区故障期间，再有故障就可能使 API 停止服务。',
+    '能承受任意 1 台主机或 1 个可用区故障。前提：zone-a 和 zone-b 在同一 VLAN，且 zone-a、zone-b 和 zone-c 之间有独立链路。一个可用区故障期间，再有故障就可能使 API 停止服务。',
   );
 });
 
@@ -107,7 +107,7 @@ it.each([
   [
     'kube-vip without one, and no endpoint',
     topology().cluster({ endpoint: '' }).zones(3).stacked(3).kubeVip('').oneSegment(),
-    'Survives any one host or zone. While a zone is down, the next failure can stop the API.',
+    'Survives any one host or zone. Needs one VLAN across zone-a, zone-b and zone-c, and independent links between zone-a, zone-b and zone-c. While a zone is down, the next failure can stop the API.',
   ],
   [
     'no endpoint in front of a VIP',

@@ -8,7 +8,8 @@ import { joinWithAnd } from '../../design/model/wording/join-list.ts';
 import type { Definition, FurtherAnswer } from './definition.ts';
 
 const texts = localizedTexts({
-  name: 'links of {names}',
+  nameOfOne: 'links of {names}',
+  name: 'links between {names}',
   ofAll: 'Do {names} still reach each other while one of them is down?',
   ofSome: 'Do {names} reach each other without passing through another zone?',
   ofOne: 'Does {names} reach each of {others} without passing through another zone?',
@@ -81,7 +82,7 @@ export function linksQuestion(
       ]);
   const sites = zones.length > mostZones ? [] : asked.filter((each) => each !== site);
   return {
-    name: texts.name,
+    name: asked.length === 1 ? texts.nameOfOne : texts.name,
     question,
     condition,
     data: { names: namesOf(asked), others: others.length === 0 ? '' : namesOf(others) },

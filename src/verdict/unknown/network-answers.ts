@@ -8,12 +8,14 @@ import { isVlanQuestion } from './vip-move-question.ts';
 
 const texts = localizedTexts({
   both: 'Yes to both',
-  questions: '{one} {next}',
+  confirms: 'Confirms that {one}, and that {next}',
+  withQuestion: '{one} {next}',
 });
 
 /** An answer to two questions at once. */
 export interface CombinedAnswer extends FactAnswer {
-  readonly questions: Message;
+  /** “Confirms that …”, with both conditions. */
+  readonly effect: Message;
 }
 
 /**
@@ -33,7 +35,7 @@ export function yesToBothOf(
     kind: 'suggestion',
     key: 'yes',
     label: message(texts.both),
-    questions: message(texts.questions, { one: one.text, next: next.text }),
+    effect: message(texts.confirms, { one: one.condition, next: next.condition }),
     commands: [one, next].flatMap(({ answers: [yes] }) => yes?.commands ?? []),
   };
 }
@@ -48,7 +50,7 @@ export function correctionsOf(index: TopologyIndex, { fact }: NetworkNeed): read
   // The ways in which an appliance fails over make sense only after their question.
   const withQuestion = (answer: FactAnswer): FactAnswer => ({
     ...answer,
-    label: message(texts.questions, { one: question.text, next: answer.label }),
+    label: message(texts.withQuestion, { one: question.text, next: answer.label }),
   });
   const others = question.answers.filter(({ key }) => !confirming.includes(key));
   return fact.fact === 'site-failover' ? others.map(withQuestion) : others;

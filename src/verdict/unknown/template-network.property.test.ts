@@ -1,4 +1,4 @@
-/** A template assumes one network across its zones. That must not become the user's statement. */
+/** A template specifies one VLAN across its zones. Only addresses that contradict it raise a question. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { planKeepExamples } from '../../design/commands/document/confirm-value.ts';
@@ -12,18 +12,14 @@ import {
 import { hostsInForeignNetwork } from '../../design/graph/host-networks.ts';
 import { indexWithoutAssumptions } from '../../design/graph/stated.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { templateById } from '../../design/model/templates/registry.ts';
+import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
+import { templateById, templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { conditionalVerdictText } from '../../testing/verdict/open-verdict.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
 import { typeAddress } from '../../testing/designs/sketch.ts';
 import { judge } from '../judge/judge.ts';
-import { questionOf } from './questions.ts';
-import { unknownVipMoves } from './vip-move-question.ts';
 
 const colourOf = (design: Topology) => judge(indexTopology(design)).colour;
-
-const stretchedOf = ({ network }: Topology) => network.hostSubnets.filter((each) => each.stretched);
 
 /** The ways in which a user enters an address. */
 const entries = {
@@ -45,8 +41,8 @@ function typeHostSubnet(design: Topology, cidr: string): Topology {
 }
 
 /**
- * A template whose VIP and load balancers are in the /24 of the first zone, entered in any way and
- * order. If `isRouted`, the other hosts of each zone have their own /24.
+ * A template whose VIP is in the /24 of the first zone, with its addresses entered in any way and
+ * order. If `isRouted`, the hosts of each zone have their own /24.
  */
 const anyFilledTemplate = (isRouted: boolean): fc.Arbitrary<Topology> =>
   fc
@@ -74,10 +70,7 @@ const anyFilledTemplate = (isRouted: boolean): fc.Arbitrary<Topology> =>
         { id: design.endpoints[0]!.id, zone: 0 },
         ...design.hosts.map((host) => ({
           id: host.id,
-          zone:
-            isRouted && !host.name.startsWith('lb')
-              ? zones.findIndex((each) => each.id === host.failureDomain)
-              : 0,
+          zone: isRouted ? zones.findIndex((each) => each.id === host.failureDomain) : 0,
         })),
       ];
       for (const at of rows.keys()) {
@@ -90,37 +83,48 @@ const anyFilledTemplate = (isRouted: boolean): fc.Arbitrary<Topology> =>
       return design;
     });
 
-it('asks about the VIP if the masters of each zone have their own network', async () => {
+it('is not green if the load balancers of each zone have their own network', async () => {
   await fc.assert(
     fc.property(anyFilledTemplate(true), (design) => {
-      expect(stretchedOf(design)).toEqual([]);
-      expect(conditionalVerdictText(design)).toContain('by ARP');
+      expect(colourOf(design)).not.toBe('green');
     }),
     { numRuns: 20 },
   );
 });
 
-/** The colours without an answer, after “Same VLAN”, and after “Routed”. */
-function coloursByAnswer(design: Topology) {
-  const index = indexTopology(design);
-  const answers = unknownVipMoves(index).flatMap((fact) => questionOf(index, fact)?.answers ?? []);
-  return [design, ...answers.map(({ commands }) => runCommands(design, ...commands))].map(colourOf);
-}
-
-it('asks about the VIP if all hosts are in one network, however that was entered', async () => {
-  const template = templateById('stacked-3-zones')!.build();
-  expect(colourOf(template)).toBe('green');
-  const kept = runCommands(template, planKeepExamples(template, new Set(template.checks.examples)));
-  const firstTyped = ['10.0.0.50', '10.4.0.50'].map((address) =>
-    typeAddress(template, 'host-master-1', address),
+it('asks about the VIP if a typed address contradicts the VLAN', () => {
+  const design = ['10.4.0.11', '10.4.1.12'].reduce(
+    (before, address, at) => entries.pasted(before, `host-lb-${at + 1}`, address),
+    templateById('stacked-3-zones')!.build(),
   );
+  expect(judge(indexTopology(design))).toMatchObject({
+    colour: 'amber',
+    facts: [{ fact: 'subnet' }],
+  });
+});
+
+it('stays green if all hosts are in one network, however that was entered', async () => {
+  const template = templateById('stacked-3-zones')!.build();
+  const kept = runCommands(template, planKeepExamples(template, new Set(template.checks.examples)));
   await fc.assert(
     fc.property(anyFilledTemplate(false), (design) => {
-      expect(stretchedOf(design)).toEqual([]);
-      expect(coloursByAnswer(design)).toEqual(['amber', 'green', 'red']);
+      expect(colourOf(design)).toBe('green');
     }),
-    { numRuns: 25, examples: [kept, ...firstTyped].map((design) => [design]) },
+    { numRuns: 25, examples: [[kept]] },
   );
+});
+
+it.each(templates)('keeps the colour of $id while matching addresses are typed', ({ build }) => {
+  let design = build();
+  const colour = colourOf(design);
+  const rows = [
+    ...design.hosts.map(({ id, addresses: [address = ''] }) => ({ id, address })),
+    ...design.endpoints.filter(hasHolders),
+  ];
+  for (const { id, address } of rows) {
+    design = typeAddress(design, id, address.replace('10.0.', '10.77.'));
+    expect(colourOf(design)).toBe(colour);
+  }
 });
 
 it.each(['10.0.0', '10.4.0'])('suggests addresses in all zones after %s.50', (network) => {
@@ -129,21 +133,18 @@ it.each(['10.0.0', '10.4.0'])('suggests addresses in all zones after %s.50', (ne
   expect(hosts.filter(({ addresses: [own] }) => !own?.startsWith(network))).toEqual([]);
 });
 
-it('counts the stretched subnet without `cidr` of an older file only until a real address', () => {
-  const template = templateById('stacked-3-zones')!.build();
-  const withOldSubnet = (design: Topology): Topology => ({
+function withoutVlan(design: Topology): Topology {
+  return {
     ...design,
-    network: { ...design.network, hostSubnets: [{ cidr: '', stretched: true }] },
-  });
-  expect(colourOf(withOldSubnet(template))).toBe('green');
-  expect(colourOf(withOldSubnet(fillOpenAddresses(template, '10.4.0.0/24')))).toBe('amber');
-});
+    failureDomains: design.failureDomains.map(({ segment: _, ...each }) => each),
+  };
+}
 
-/** A template whose masters are in 10.4.N.0/24, with N from `thirds`. */
+/** A template without its VLAN, whose masters are in 10.4.N.0/24, with N from `thirds`. */
 const withMastersIn = (id: string, thirds: readonly number[]): Topology =>
   thirds.reduce(
     (design, third, at) => entries.pasted(design, `host-master-${at + 1}`, `10.4.${third}.5${at}`),
-    templateById(id)!.build(),
+    withoutVlan(templateById(id)!.build()),
   );
 
 it('counts a real network that the user marks as stretched', () => {

@@ -140,7 +140,7 @@ it('calls no example wrong', () => {
   expect(
     runDiagnostics(indexTopology(moved)).filter(({ severity }) => severity !== 'info'),
   ).toEqual([]);
-  expect(printedVerdict(moved)).toMatch(/^Survives any one host or zone, if an address can move/);
+  expect(printedVerdict(moved)).toMatch(/^Survives any one host or zone\. Needs one VLAN/);
 });
 
 it('still sees that a VIP cannot move between the example subnets of two zones', () => {

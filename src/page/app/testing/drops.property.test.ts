@@ -72,9 +72,7 @@ it('asks whether a sketched VIP can move between its zones, and believes either 
   const zone: PaletteDrop = { item: { make: 'failure-domain', kind: 'zone' } };
   const asked = new LineUser().dropFromPalette([...usualCards, zone, zone, zone]);
   asked.edit(nextSketchStep(asked.index)?.choices[0]?.command);
-  expect(asked.sentence).toBe(
-    'Survives any one host or zone, if an address can move between zone-a and zone-b by ARP',
-  );
+  expect(asked.sentence).toBe('Survives any one host or zone, if zone-a and zone-b share a VLAN');
   const [yes, no] = asked.assessment.answers.map(({ label, commands }) => {
     const user = new LineUser(asked.index.topology);
     user.edit({ type: 'batch', label, commands });

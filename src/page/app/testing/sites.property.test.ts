@@ -159,7 +159,7 @@ it.each([
   const answered = async (answer: number): Promise<LineUser> => {
     const user = await userAfterPasting(list);
     if (site === 'fra') user.click(user.edits[0]!);
-    expect(user.sentence).toContain('if an address can move between fra and ams by ARP');
+    expect(user.sentence).toContain('if fra and ams share a VLAN');
     user.click(user.edits[answer]!);
     return user;
   };

@@ -53,9 +53,7 @@ it('promises nothing that depends on an open question', () => {
   design.network.hostSubnets = [];
   delete design.checks.examples;
   design.hosts.find(({ name }) => name === 'lb-2')!.addresses = ['10.0.7.12'];
-  expect(caption(design).verdict).toMatch(
-    /, if an address can move between zone-a and zone-b by ARP\.$/,
-  );
+  expect(caption(design).verdict).toMatch(/, if zone-a and zone-b share a VLAN\.$/);
   expect(caption(design).verdictColour).toBe('amber');
 });
 
