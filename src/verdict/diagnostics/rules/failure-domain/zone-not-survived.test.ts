@@ -1,3 +1,4 @@
+import { twoRoomsBuilder } from '../../../../testing/designs/two-rooms.ts';
 import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './zone-not-survived.ts';
@@ -15,6 +16,14 @@ ruleTester(rule, {
     { name: 'a design that does not work yet', topology: topology().zones(2).controlPlanes(3) },
   ],
   invalid: [
+    {
+      name: 'the zone in which the only uplink of the third zone ends',
+      topology: twoRoomsBuilder().with(({ failureDomains }) => {
+        failureDomains[2]!.through = 'a';
+      }),
+      diagnostics: [{ messageId: 'remote', targets: ['a'] }],
+      fix: 'none',
+    },
     {
       name: 'the zone with two of three members, a warning in production',
       topology: topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.100'),

@@ -1,4 +1,5 @@
 import { soleControlPlaneZone } from '../../../../design/graph/domains.ts';
+import { describeRemoteCauses, remoteCausesOf } from '../../../analysis/remote-causes.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { fatalFailures, type ApiLoss } from '../../support/survival.ts';
@@ -23,12 +24,15 @@ export const rule = ruleOnDesign({
       en: 'If “{zone}” is lost, the API stops, because clients reach no working master.',
     },
     partial: { en: 'If “{zone}” is lost, some API requests keep failing.' },
-  } satisfies Record<ApiLoss, Localized>,
+    remote: { en: 'If “{zone}” is lost, the API goes down, because {why}.' },
+  } satisfies Record<ApiLoss | 'remote', Localized>,
   why: 'Redundancy within one site does not help when a whole zone fails. Workloads keep running, but nothing can be changed or rescheduled.',
   remedy:
     'Spread the layer that fails (load balancers, masters or etcd) so that the API survives the loss of any zone.',
   remedies: {
     partial: 'Use a health check that takes a failed target out of the pool.',
+    remote:
+      'Give the other zones independent links, and give their hosts local disks or an array in their own zone.',
   },
   weakPoint: 'hosts',
   restatesLoss: true,
@@ -37,10 +41,16 @@ export const rule = ruleOnDesign({
     fatalFailures(context).flatMap(({ id, loss }) => {
       const zone = index.domains.get(id);
       if (zone?.kind !== 'zone' || zone === soleControlPlaneZone(index)) return [];
-      return [{ says: loss, data: { zone: zone.name }, on: [zone] }];
+      const remote = loss === 'partial' ? undefined : remoteCausesOf(index, id);
+      const why = remote && { why: describeRemoteCauses(index, remote) };
+      return [{ says: remote ? 'remote' : loss, data: { zone: zone.name, ...why }, on: [zone] }];
     }),
-  fix: (_index, _context, { targets: [target] }) => ({
-    suggestion: 'Move hosts so that the API survives the loss of this zone',
-    edit: (draft) => makeZoneLossSurvivable(draft, target.id),
-  }),
+  // Moving hosts does not cure an array or an uplink. `withRepairFixes` adds the steps that do.
+  fix: (_index, _context, { messageId, targets: [target] }) =>
+    messageId === 'remote'
+      ? undefined
+      : {
+          suggestion: 'Move hosts so that the API survives the loss of this zone',
+          edit: (draft) => makeZoneLossSurvivable(draft, target.id),
+        },
 });
