@@ -33,7 +33,7 @@ export function AnalysisPanel(): ReactElement {
   const topology = useDocument((state) => state.topology);
   const { latest, error } = useJob('causes', topology);
   // Shows the previous result until the new one is computed, so that the layout does not jump.
-  const { statement, explained } = latest?.result ?? {};
+  const { statement, explained, assumed } = latest?.result ?? {};
   const downtime = explained?.downtime;
   const renderStatus = (): ReactElement => {
     if (error !== null) return <p role="alert">{t('failed', { error })}</p>;
@@ -58,7 +58,7 @@ export function AnalysisPanel(): ReactElement {
         data-testid={testIds.analysis}
       >
         {explained && error === null ? (
-          <DowntimeCauseTable explained={explained} condition={statement?.condition} />
+          <DowntimeCauseTable explained={explained} assumed={assumed} />
         ) : (
           <div className={styles['lead']}>{renderStatus()}</div>
         )}

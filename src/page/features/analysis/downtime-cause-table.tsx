@@ -21,12 +21,12 @@ const negligibleShare = 0.05;
 
 interface CausesProps {
   readonly explained: NamedDowntime;
-  /** The assumption under which the verdict holds, shown as “This holds {condition}.” */
-  readonly condition: Message | undefined;
+  /** Says which answers to open questions the figures assume. */
+  readonly assumed: Message | undefined;
 }
 
 /** One row for each cause of downtime, the largest first. */
-export function DowntimeCauseTable({ explained, condition }: CausesProps): ReactElement {
+export function DowntimeCauseTable({ explained, assumed }: CausesProps): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const { sentence, causes, otherMinutes, downtime, names } = explained;
@@ -43,7 +43,7 @@ export function DowntimeCauseTable({ explained, condition }: CausesProps): React
     </td>
   );
   const help = [
-    condition && t('condition', { condition: say(condition) }),
+    assumed && say(assumed),
     otherMinutes < negligibleShare * total &&
       t(`these.${combinationsNoun(all)}`, { count: all.length }),
     !isMeasured && t('estimated'),

@@ -6,7 +6,6 @@ export const texts = {
   computing: 'Analysing the design…',
   failed: 'The analysis failed ({error}). Your design is unchanged.',
   tooLarge: 'This design has too many combinations of failures to list them here.',
-  condition: 'This holds {condition}.',
   these: {
     failures:
       '{count|This failure causes|These {count} failures cause} nearly all of the downtime.',
