@@ -4,11 +4,13 @@ import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import { localizedTexts, message, renderMessage, type Message } from '../design/model/message.ts';
 import { factKey, type UnknownFact } from '../design/model/provenance/unknown-facts.ts';
 import { goalMissedRule } from '../design/model/requirements/waivers.ts';
+import { sameValue } from '../design/model/utils/same-value.ts';
 import { joinWithAnd } from '../design/model/wording/join-list.ts';
 import { pictureName } from '../picture/drawn/names.ts';
 import { judge } from '../verdict/judge/judge.ts';
 import { conditionClausesOf, joinConditionClauses } from '../verdict/statement/dependence.ts';
 import { allGuessedFacts } from '../verdict/statement/place-facts.ts';
+import { conditionOf, isGoodAnswerLikely } from '../verdict/unknown/questions.ts';
 import type { Outcome } from './event-outcome.ts';
 import { hasEventOutcomes, type EventRow } from './events.ts';
 import { hostNetworksOf, type HostNetwork } from './host-networks.ts';
@@ -54,8 +56,10 @@ export function conditionsOfColumn(
       .flatMap((each) => [...(each.onlyIf ?? []), ...(each.unless ?? [])])
       .map(factKey),
   );
+  // The outcomes do not assume an unlikely answer, such as further masters, so they cannot rely on it.
+  const guesses = new Set(allGuessedFacts(index).map(factKey));
   const others = [
-    ...said.facts,
+    ...said.facts.filter((fact) => guesses.has(factKey(fact)) || isGoodAnswerLikely(index, fact)),
     ...(said.incomplete ? [{ fact: 'left-out' } as const] : []),
   ].filter((fact) => !simulated.has(factKey(fact)));
   // Otherwise the cause is that of a loss, which has its row.
@@ -93,11 +97,10 @@ function describeAssumptions(index: TopologyIndex, facts: readonly UnknownFact[]
   const isAbout = ({ vips }: HostNetwork, { fact, element }: UnknownFact): boolean =>
     fact === 'subnet' && vips.some(({ id }) => id === element);
   const rest = facts.filter((fact) => !networks.some((network) => isAbout(network, fact)));
-  const guesses = new Set(allGuessedFacts(index).map(factKey));
   const clauses = conditionClausesOf(
     index,
-    rest.filter((fact) => !guesses.has(factKey(fact))),
-    rest.filter((fact) => guesses.has(factKey(fact))),
+    rest.filter((fact) => needsBetterAnswer(index, fact)),
+    rest.filter((fact) => !needsBetterAnswer(index, fact)),
   );
   const { condition } = judge(index);
   return [
@@ -116,4 +119,15 @@ function describeAssumptions(index: TopologyIndex, facts: readonly UnknownFact[]
       ? [starredNote(message(texts.doubt, { clause: condition }))]
       : []),
   ];
+}
+
+/**
+ * Whether the verdict holds only with the better answer to `fact`. That is not the assumed answer if
+ * the design as drawn has an error, as in “if the import has missed a part”.
+ */
+function needsBetterAnswer(index: TopologyIndex, fact: UnknownFact): boolean {
+  const { likely, condition } = judge(index);
+  return (
+    likely === 'survives' && sameValue(condition?.data?.['condition'], conditionOf(index, fact))
+  );
 }
