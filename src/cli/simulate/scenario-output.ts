@@ -245,10 +245,11 @@ function partitionSideJson(index: TopologyIndex, side: SideReport, language: Lan
   const { state, sentence, moves, unmoved, interruptions, consequences } = side;
   const name = (id: string): string => printedName(index, id);
   const nameOrNull = (id: string | null): string | null => (id === null ? null : name(id));
-  const clusters = state.etcd.map(({ cluster, voters, up, quorum }) => ({
+  const clusters = state.etcd.map(({ cluster, voters, up, unreachable, quorum }) => ({
     cluster: name(cluster),
     voters,
     up,
+    ...(unreachable !== undefined && { unreachable }),
     quorum,
   }));
   const [etcd = { voters: 0, up: 0, quorum: false }] = clusters;

@@ -19,6 +19,8 @@ const causeTexts = localizedTexts({
     'etcd has no quorum ({up} of {voters} voters are up, but fewer than {quorumSize} reach each other)',
   'quorum-elsewhere':
     'etcd’s quorum cannot be reached from here ({up} of {voters} {voters|voter|voters} {up|is|are} up, {reached} reachable)',
+  'voters-cut-off':
+    'etcd has lost quorum ({up} of {voters} voters {up|is|are} up, {reached} reachable, {quorumSize} needed)',
   'no-voters': 'etcd has no voting member',
   'no-control-plane': 'no usable master behind the endpoint',
   'no-space': 'etcd is out of space (NOSPACE alarm)',
@@ -46,7 +48,13 @@ export function describeOutageCause(
   return describeLostQuorum(cluster);
 }
 
-function describeLostQuorum({ up: reached, voters, quorumSize, split }: EtcdState): Message {
+function describeLostQuorum(cluster: EtcdState): Message {
+  const { up: reached, voters, quorumSize, split, unreachable } = cluster;
+  if (unreachable !== undefined) {
+    const text = causeTexts[unreachable < quorumSize ? 'voters-cut-off' : 'quorum-elsewhere'];
+    const running = (split?.running ?? reached) + unreachable;
+    return message(text, { up: running, voters, reached, quorumSize });
+  }
   const up = split?.running ?? reached;
   if (split === undefined || up < quorumSize)
     return message(causeTexts['no-quorum'], { up, voters, quorumSize });

@@ -3,9 +3,10 @@ import type { VerdictColour } from '../colour-of-states.ts';
 
 /**
  * State of an element during a simulation. `failed`: failed itself. `dead`: down because its host
- * or domain is. `unusable`: running, but useless. `impaired`: only partly working.
+ * or domain is. `unreachable`: running in a zone that has lost its only uplink. `unusable`: running,
+ * but useless. `impaired`: only partly working.
  */
-export type ShapeFailure = 'failed' | 'dead' | 'unusable' | 'impaired';
+export type ShapeFailure = 'failed' | 'dead' | 'unreachable' | 'unusable' | 'impaired';
 
 /** Why a shape is shown as down or impaired, as a key of the texts under `simulation.why`. */
 export type FailureReason =
@@ -34,7 +35,7 @@ export interface PlayedShape {
   readonly up?: number;
   readonly voters?: number;
   readonly quorum?: number;
-  /** The most voters that reach each other, if a partition makes them fewer than `up`. */
+  /** The most voters that reach each other, if a partition or a lost uplink makes them fewer than `up`. */
   readonly connected?: number;
   /** Whether requests are still sent to this element, and fail. */
   readonly losesRequests?: boolean;

@@ -1,4 +1,4 @@
-import { CircleAlert, Scissors, TriangleAlert } from 'lucide-react';
+import { CircleAlert, Scissors, TriangleAlert, Unplug } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { describeDisconnection, describeFailureState } from '../scene/describe.ts';
 import type { PlayedShape } from '../../../../verdict/analysis/scenario/played-scene.ts';
@@ -7,13 +7,14 @@ import styles from './played.module.css';
 import { texts } from '../texts.ts';
 
 const fateIcons = {
+  unreachable: Unplug,
   unusable: TriangleAlert,
   impaired: CircleAlert,
 };
 
 /**
- * The warning icon of a shape that is unusable or impaired in a simulation. Failed shapes get none,
- * because they are struck through.
+ * The warning icon of a shape that is unreachable, unusable or impaired in a simulation. Failed
+ * shapes get none, because they are struck through.
  */
 export function SimulationWarningIcon(props: {
   played: PlayedShape;
@@ -53,6 +54,17 @@ export function PartitionBadge({ cutFrom }: { cutFrom: string }): ReactElement {
     <span className={styles['cut']} title={text}>
       <Scissors size={12} aria-hidden />
       <span>{text}</span>
+    </span>
+  );
+}
+
+/** Marks a zone that has lost its only uplink. */
+export function UnreachableBadge({ played }: { played: PlayedShape }): ReactElement {
+  const t = useTexts(texts);
+  return (
+    <span className={styles['cut']} title={describeFailureState(played, t)}>
+      <Unplug size={12} aria-hidden />
+      <span>{t('simulation.unreachable')}</span>
     </span>
   );
 }

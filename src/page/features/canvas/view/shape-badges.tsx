@@ -14,7 +14,7 @@ import type { ExplainedDiagnostic } from '../../../store/assessment.ts';
 import { SeverityIcon } from '../../../ui/severity-icon.tsx';
 import type { CanvasNode, StackData } from '../scene/node-types.ts';
 import type { Mark } from '../scene/preview.ts';
-import { PartitionBadge, SimulationWarningIcon } from './played-parts.tsx';
+import { PartitionBadge, SimulationWarningIcon, UnreachableBadge } from './played-parts.tsx';
 import styles from './shapes.module.css';
 import { texts } from '../texts.ts';
 
@@ -24,6 +24,7 @@ import { texts } from '../texts.ts';
  */
 export function ShapeBadges({ data }: { data: CanvasNode['data'] }): ReactElement {
   const { mark, severity, diagnosticCount, played } = data;
+  const isCutOffZone = played?.fate === 'unreachable' && 'kind' in data && data.kind === 'zone';
   return (
     <>
       {played?.cutFrom !== undefined && <PartitionBadge cutFrom={played.cutFrom} />}
@@ -35,7 +36,8 @@ export function ShapeBadges({ data }: { data: CanvasNode['data'] }): ReactElemen
           hosts={'down' in data ? (data as StackData).hosts : undefined}
         />
       )}
-      {played?.fate !== undefined && severity === undefined && (
+      {isCutOffZone && <UnreachableBadge played={played} />}
+      {played?.fate !== undefined && severity === undefined && !isCutOffZone && (
         <SimulationWarningIcon played={played} fate={played.fate} />
       )}
     </>
