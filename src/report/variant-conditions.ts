@@ -10,6 +10,7 @@ import { pictureName } from '../picture/drawn/names.ts';
 import { judge } from '../verdict/judge/judge.ts';
 import { conditionClausesOf, joinConditionClauses } from '../verdict/statement/dependence.ts';
 import { allGuessedFacts } from '../verdict/statement/place-facts.ts';
+import { describeNeeds } from '../verdict/statement/statement.ts';
 import { conditionOf, isGoodAnswerLikely } from '../verdict/unknown/questions.ts';
 import type { Outcome } from './event-outcome.ts';
 import { hasEventOutcomes, type EventRow } from './events.ts';
@@ -91,7 +92,7 @@ function describeUnless(index: TopologyIndex, facts: readonly UnknownFact[]): Me
   return message(texts.unless, { clause });
 }
 
-/** The networks over which a VIP moves between sites, and then the other open `facts`. */
+/** What the verdict needs from the network, and then the other open `facts`. */
 function describeAssumptions(index: TopologyIndex, facts: readonly UnknownFact[]): Message[] {
   const networks = hostNetworksOf(index).filter(({ vipSites }) => vipSites.length > 1);
   const isAbout = ({ vips }: HostNetwork, { fact, element }: UnknownFact): boolean =>
@@ -102,7 +103,9 @@ function describeAssumptions(index: TopologyIndex, facts: readonly UnknownFact[]
     rest.filter((fact) => needsBetterAnswer(index, fact)),
     rest.filter((fact) => !needsBetterAnswer(index, fact)),
   );
-  const { condition } = judge(index);
+  const { condition, needs } = judge(index);
+  // `networks` names the VLANs of VIPs.
+  const otherNeeds = { needs: needs.filter(({ fact }) => fact.fact !== 'subnet') };
   return [
     ...networks.map((network) => {
       const sites = joinWithAnd(network.vipSites.map(pictureName));
@@ -110,6 +113,7 @@ function describeAssumptions(index: TopologyIndex, facts: readonly UnknownFact[]
         ? starredNote(message(texts.unconfirmed, { sites }))
         : message(texts.network, { sites });
     }),
+    ...[describeNeeds(otherNeeds) ?? []].flat(),
     // Two facts can have the same words.
     ...[...new Map(clauses.map((each) => [renderMessage(each, 'en'), each])).values()].map(
       (clause) => starredNote(message(texts.open, { clause })),

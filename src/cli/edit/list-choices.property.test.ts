@@ -133,7 +133,7 @@ it('says what a list needs, and which roles it guessed', async () => {
 it('takes the answer to each question of the verdict', async () => {
   const rows = [1, 2, 3].map((n) => `m${n},10.0.0.${n},master+etcd,z${n}\n`).join('');
   const text = `name,ip,role,zone\n${rows}`;
-  const ids = ['load-balancers:yes', 'location:host-4:separate', 'subnet:vip-1:yes'];
+  const ids = ['load-balancers:yes', 'location:host-4:separate', 'network:yes'];
   expect(verdictColourOf(await designFromHostList(text, ...ids))).toBe('green');
 });
 

@@ -11,7 +11,7 @@ import { unplacedHosts } from '../../design/graph/unplaced.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { unknownLocations } from '../unknown/location-question.ts';
-import { questionOf } from '../unknown/questions.ts';
+import { questionOf, type FactAnswer } from '../unknown/questions.ts';
 import { explainScenario } from '../analysis/scenario/explain-scenario.ts';
 import { evaluateScenario } from '../analysis/evaluate.ts';
 import { renderMessage } from '../../design/model/message.ts';
@@ -49,10 +49,6 @@ const placed = fc
     if (front === 'vip') design.loadBalancers(2, place).vip('10.0.0.100');
     else if (front === 'kube-vip') design.kubeVip('10.0.0.100');
     else design.nodeProxy();
-    // The question about a third site's line is not one about the location of a host.
-    design.with(({ failureDomains }) => {
-      for (const each of failureDomains) if (each.kind === 'zone') each.ownLines = true;
-    });
     if (subnet === 'shared') return design.oneSegment().build();
     return design
       .with(({ hosts, network }) => {
@@ -64,6 +60,15 @@ const placed = fc
       })
       .build();
   });
+
+/** Also confirms the links of a zone that an answer adds, which is not a question about a location. */
+function afterAnswer(index: TopologyIndex, { label, commands }: FactAnswer): TopologyIndex {
+  const { topology: design } = afterCommand(index, { type: 'batch', label, commands });
+  const failureDomains = design.failureDomains.map((each) =>
+    each.kind === 'zone' ? { ...each, ownLines: true } : each,
+  );
+  return indexTopology({ ...design, failureDomains });
+}
 
 function afterCommand(index: TopologyIndex, command: Command): TopologyIndex {
   const result = applyCommand(index.topology, command);
@@ -119,8 +124,7 @@ it('any answers end the questions, and each keeps the stated locations', async (
         [fact] = placementUnknowns(index)
       ) {
         const { answers } = questionOf(index, fact)!;
-        const { label, commands } = answers[choice % answers.length]!;
-        const after = afterCommand(index, { type: 'batch', label, commands });
+        const after = afterAnswer(index, answers[choice % answers.length]!);
         asked(design);
         expect(unplacedHosts(after).length).toBeLessThan(unplacedHosts(index).length);
         expect(hostDomainPairs(after)).toEqual(expect.arrayContaining(hostDomainPairs(index)));
@@ -194,13 +198,14 @@ it('the good answers give what the verdict promised', async () => {
 
 it('asks where a host stands unless every answer gives the same verdict', async () => {
   const spared = countCases();
+  // The needs name the zones with a part of the API, so they can differ.
   const look = (index: TopologyIndex): string =>
-    `${judge(index).colour} ${renderMessage(fullVerdictText(judge(index)), 'en')}`;
+    `${judge(index).colour} ${renderMessage(fullVerdictText({ ...judge(index), needs: [] }), 'en')}`;
   const looksAfterAnswers = (index: TopologyIndex): string[] => {
     const [fact] = unknownLocations(index);
     if (fact === undefined) return [look(index)];
-    return questionOf(index, fact)!.answers.flatMap(({ label, commands }) =>
-      looksAfterAnswers(afterCommand(index, { type: 'batch', label, commands })),
+    return questionOf(index, fact)!.answers.flatMap((answer) =>
+      looksAfterAnswers(afterAnswer(index, answer)),
     );
   };
   await fc.assert(

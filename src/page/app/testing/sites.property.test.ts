@@ -163,7 +163,9 @@ it.each([
     user.click(user.edits[answer]!);
     return user;
   };
-  expect((await answered(0)).assessment.statement.colour).toBe('green');
+  const confirmed = await answered(0);
+  confirmed.click(confirmed.edits[0]!);
+  expect(confirmed.assessment.statement.colour).toBe('green');
   const denied = await answered(1);
   expect(denied.buttons.are).toBe('front');
   const ruledOut = loadBalancingChoices(denied.index).filter((each) => each.ruledOut);
