@@ -46,6 +46,7 @@ jobs:
           printf 'name,role,address\nmaster-1,master+etcd+worker,%s\n' "$address" >hosts.csv
           node dist-cli/quorate.js new --hosts hosts.csv -o one.topology.yaml \
             --set cluster.sshUser=ops --set checks.profile=learning
+          node dist-cli/quorate.js edit one.topology.yaml --apply accept-loss
           node dist-cli/quorate.js export one.topology.yaml -o bundle --install-scripts
       - run: sh setup.sh --examples-are-right
         working-directory: bundle

@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { checkedPlan } from '../../../src/change/checked-plan.ts';
 import { readArguments } from '../arguments.ts';
 import { chapterOf } from './chapters.ts';
-import { wholeDesigns } from './designs.ts';
+import { buildDesignBundle } from '../../../src/bundle/design-bundle.ts';
+import { labDesignOf } from '../design.ts';
+import { wholeDesigns, withSecondMaster } from './designs.ts';
 import { everyWholeRun } from './runs.ts';
 import { faultsOfWrites } from './outcome.ts';
 import { balancerOfPage } from './people.ts';
@@ -49,6 +51,15 @@ describe('--whole all', () => {
       const { problems, obstacles } = checkedPlan(designs[at - 1] ?? to, to);
       expect([...problems, ...obstacles]).toEqual([]);
     }
+  });
+
+  it.each([...wholeDesigns.keys()])('exports scripts that agree to install %s', (name) => {
+    expect(buildDesignBundle(readWholeDesign(name).topology, 'en').errors).toEqual([]);
+  });
+
+  it('can plan a second master', () => {
+    const target = labDesignOf('two-masters', withSecondMaster()).topology;
+    expect(checkedPlan(readWholeDesign('handwritten').topology, target).problems).toEqual([]);
   });
 });
 

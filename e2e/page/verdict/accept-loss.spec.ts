@@ -22,7 +22,7 @@ test('two masters in two rooms end without colour after two choices', async ({ d
   await verdict.choose(/^Expand to 3 masters(?!,)/);
   await expect(verdict.fails('zone-a')).toBeVisible();
   await designer.judged();
-  await verdict.choose('Accept the loss of zone-a');
+  await verdict.choose('Accept the risk of losing zone-a');
   await expect(sentence).toHaveText('Survives any one host, but not zone-a (accepted)');
   await expect(sentence).not.toHaveAttribute('data-colour');
   await expect(verdict.root.getByTestId(testIds.step)).toHaveCount(0);
@@ -41,7 +41,7 @@ test('Problems accepts the loss of a lab, keeps the reason, and withdraws it', a
   await designer.openFiles({ name: 'lab.topology.json', content: JSON.stringify(design) });
   await designer.judged();
   await designer.openPanel('problems');
-  await page.getByRole('button', { name: 'Accept the loss of master-1' }).last().click();
+  await page.getByRole('button', { name: 'Accept the risk of losing master-1' }).last().click();
   await expect(sentence).toHaveText('Fails if master-1 is lost (accepted)');
   await expectAccessible(designer, 'an accepted loss');
 
@@ -103,7 +103,7 @@ test.describe('on a small laptop', () => {
   }) => {
     const { verdict, toasts } = designer;
     await designer.startFrom('bad-two-zones-2-1');
-    await verdict.choose('Accept the loss of zone-a');
+    await verdict.choose('Accept the risk of losing zone-a');
     await expect(verdict.sentence).toContainText('(accepted)');
     await designer.press('undo');
     await expect(verdict.fails('zone-a')).toBeVisible();

@@ -1,7 +1,7 @@
 import { nameOf } from '../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
+import { errorsAmong, judgeProblems } from '../../verdict/judge/problems.ts';
 
 const texts = localizedTexts({
   endpoint: 'the API has an endpoint',
@@ -15,7 +15,8 @@ const texts = localizedTexts({
  * “(once) api-vip has an address”.
  */
 export function describeMissingValue(index: TopologyIndex): Message | undefined {
-  const errors = runDiagnostics(index).filter(({ severity }) => severity === 'error');
+  const { diagnostics, gaps } = judgeProblems(index);
+  const errors = errorsAmong([...gaps, ...diagnostics]);
   const namesWithError = (id: string): string[] =>
     errors.flatMap(({ rule, targets }) => (rule === id ? [nameOf(index, targets[0].id)] : []));
   const [vip] = namesWithError('lb/vip-missing');

@@ -1,6 +1,5 @@
 import { compareDesigns } from '../../verdict/advice/compare.ts';
 import { applyFix } from '../../verdict/diagnostics/fix.ts';
-import { ruleContext } from '../../verdict/diagnostics/context.ts';
 import {
   diagnosticKey,
   severities,
@@ -9,10 +8,10 @@ import {
   type Severity,
 } from '../../verdict/diagnostics/diagnostic.ts';
 import type { Rule } from '../../verdict/diagnostics/rule.ts';
-import { runDiagnostics, runRule } from '../../verdict/diagnostics/run.ts';
+import { judgeProblems, judgeRule } from '../../verdict/judge/problems.ts';
 import { describeDiff, type ChangeDescription } from '../../design/diff/describe-diff.ts';
 import { diffTopologies } from '../../design/diff/diff-topologies.ts';
-import { indexTopology } from '../../design/graph/topology-index.ts';
+import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { Localized, MessageData } from '../../design/model/message.ts';
 import { releasesReadOn } from '../../design/model/releases/kubernetes.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -119,11 +118,16 @@ function fixedDesignOf(
 /** Whether a design has no new problem, and survives at least as much. */
 function hasNoRegression(fixed: Topology, bad: Topology): boolean {
   const [before, after] = [indexTopology(bad), indexTopology(fixed)];
-  const known = new Set(runDiagnostics(before, { today: releasesReadOn }).map(diagnosticKey));
+  const known = new Set(problemKeysOf(before));
   return (
     compareDesigns(before, after).regressions.length === 0 &&
-    runDiagnostics(after, { today: releasesReadOn }).every((each) => known.has(diagnosticKey(each)))
+    problemKeysOf(after).every((key) => known.has(key))
   );
+}
+
+function problemKeysOf(index: TopologyIndex): string[] {
+  const { diagnostics, gaps } = judgeProblems(index, { today: releasesReadOn });
+  return [...diagnostics, ...gaps].map(diagnosticKey);
 }
 
 /**
@@ -145,7 +149,7 @@ function applyAllFixes(
 }
 
 function runRuleOn(rule: Rule, topology: Topology): readonly Diagnostic[] {
-  return runRule(rule, ruleContext(indexTopology(topology), { today: releasesReadOn }));
+  return judgeRule(indexTopology(topology), rule, { today: releasesReadOn });
 }
 
 /** The data of the first problem with each message, sorted as in `rule.says`. */

@@ -8,7 +8,7 @@ import { fixAllSafe } from '../diagnostics/fix.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { diagnosticTextsOf } from '../diagnostics/render.ts';
-import { runDiagnostics } from '../diagnostics/run.ts';
+import { judgeProblems } from '../judge/problems.ts';
 import type { SaidVerdict } from '../statement/statement.ts';
 import { buildGoalDesign } from './build.ts';
 import { withBuildableParts } from './buildable.ts';
@@ -93,9 +93,9 @@ function evaluateLayout(goal: Goal, { size, layout }: Survivor): GoalChoice | un
   const downtime = downtimeOfTopology(design);
   if (exceedsDowntimeLimit(goal, downtime)) return undefined;
   const index = indexTopology(design);
-  const found = runDiagnostics(index).filter(
-    ({ rule, severity, isGap }) =>
-      !isGap && (severity !== 'info' || isClusterSizeRule(rule) || rule === 'lb/outside-clients'),
+  const found = judgeProblems(index).diagnostics.filter(
+    ({ rule, severity }) =>
+      severity !== 'info' || isClusterSizeRule(rule) || rule === 'lb/outside-clients',
   );
   const problems = [...groupBy(found, ({ rule }) => rule).values()].map(([first]) => ({
     rule: first.rule,

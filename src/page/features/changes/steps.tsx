@@ -7,8 +7,10 @@ import { saveFile } from '../../platform/browser/files.ts';
 import { runJob } from '../../platform/jobs/client.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
 import { useJob } from '../../platform/react/use-job.ts';
+import { useRiskChoices } from '../../platform/react/use-risk-choices.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText } from '../../platform/react/workspace.tsx';
+import { ButtonGroup } from '../../ui/button-group.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Failure } from '../../ui/failure.tsx';
 import styles from './changes.module.css';
@@ -41,6 +43,9 @@ export function PlanSteps(props: { compared: ComparedStates; versions: Versions 
   );
   const [dead, setDead] = useState<readonly string[]>([]);
   const { result: plan, error } = useJob('plan', { from, to, dead });
+  const riskChoices = useRiskChoices();
+  // The choices edit the open design, so they help only if it is the target.
+  const isBlocked = comparison.after.topology === null && plan?.problems.length !== 0;
   const [writing, setWriting] = useState(false);
   const [failure, setFailure] = useState<string | null>(null);
   // A version is named only by its time or occasion, so add the name of the design.
@@ -83,6 +88,7 @@ export function PlanSteps(props: { compared: ComparedStates; versions: Versions 
       ) : (
         <Failure>{error}</Failure>
       )}
+      {plan !== null && isBlocked && riskChoices && <ButtonGroup {...riskChoices} />}
       {failure !== null && <Failure>{failure}</Failure>}
       {plan !== null && plan.steps.length > 0 && (
         <>

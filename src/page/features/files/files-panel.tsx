@@ -8,8 +8,10 @@ import { installerIds } from '../../../design/model/schema/cluster.ts';
 import { useMedia } from '../../platform/react/media.ts';
 import { useSingleColumn } from '../../platform/react/narrow.ts';
 import { useJob } from '../../platform/react/use-job.ts';
+import { useRiskChoices } from '../../platform/react/use-risk-choices.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useDocument, useLanguage, usePreferences } from '../../platform/react/workspace.tsx';
+import { ButtonGroup } from '../../ui/button-group.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { BareSelect } from '../../ui/select.tsx';
@@ -70,6 +72,7 @@ function BundleBrowser({ bundle }: { readonly bundle: DesignBundle }): ReactNode
   const fitsHead = useMedia('(width >= 1100px)');
   const path = pathToShow(bundle, chosen);
   const about = { bundle };
+  const riskChoices = useRiskChoices();
   const installWith = (
     <div className={styles['installer']}>
       <span aria-hidden>{t('installer')}</span>
@@ -110,6 +113,7 @@ function BundleBrowser({ bundle }: { readonly bundle: DesignBundle }): ReactNode
           <div className={styles['footer']}>
             {!fitsHead && <ReadinessLine {...about} />}
             {showsList && <BundleNextStep {...about} aboutConfigs={t('next.configs')} />}
+            {showsList && riskChoices && <ButtonGroup {...riskChoices} />}
             {!fitsHead && <BundleButtons {...about} />}
           </div>
         }

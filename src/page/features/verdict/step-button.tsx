@@ -1,12 +1,10 @@
 import type { ReactNode } from 'react';
 import type { Command } from '../../../design/commands/command.ts';
-import { message, type Message, type Localized } from '../../../design/model/message.ts';
+import type { Message } from '../../../design/model/message.ts';
 import type { Fix } from '../../../verdict/diagnostics/diagnostic.ts';
-import { asSentences } from '../../../verdict/statement/statement.ts';
-import { markHostsAutoPlaced } from '../../platform/react/addition.ts';
-import { useEdit } from '../../platform/react/edit.ts';
+import { useApplyAdvice } from '../../platform/react/apply-advice.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useText, useWorkspace, useSession, useDocument } from '../../platform/react/workspace.tsx';
+import { useText, useSession, useDocument } from '../../platform/react/workspace.tsx';
 import { shownPanelSize } from '../../store/open-panel.ts';
 import { Button, type ButtonProps } from '../../ui/button.tsx';
 import { testIds } from '../../ui/test-ids.ts';
@@ -16,8 +14,6 @@ import type { Repair } from '../../../verdict/advice/advise.ts';
 import { describeRepairOutcome } from '../../../verdict/advice/describe-repair.ts';
 import { useHoverPreview } from '../../platform/react/preview.ts';
 import styles from './verdict.module.css';
-
-const done: Localized = { en: 'Applied this repair: {changes}' };
 
 /** A button in the verdict line. The main one has the primary style. */
 export function VerdictBarButton({
@@ -65,29 +61,12 @@ export function editOfAnswer({ label, commands }: Fix, question?: Message): Line
   return { label, question, command: { type: 'batch', label, commands } };
 }
 
-/** Returns a function that applies an edit of the verdict line. */
-export function useApplyLineEdit(): (edit: Pick<LineEdit, 'command' | 'repair'>) => void {
-  const workspace = useWorkspace();
-  const edit = useEdit();
-  return ({ command, repair }) => {
-    const { topology: before } = workspace.document.getState();
-    const { leave, select, notify } = workspace.session.getState();
-    leave('preview');
-    if (!edit(command).ok) return;
-    markHostsAutoPlaced(workspace, before);
-    select([]);
-    // Lists the changes in a notification too, because touch screens show no tooltip.
-    if (repair !== undefined)
-      notify('info', message(done, { changes: asSentences([...repair.moves, ...repair.cost]) }));
-  };
-}
-
 /** A button in the verdict line that applies `command` to the design. */
 export function ApplyCommandButton(props: LineEdit & { readonly isMain: boolean }): ReactNode {
   const { label, repair, question, isMain } = props;
   const t = useTexts(texts);
   const { say } = useText();
-  const applyEdit = useApplyLineEdit();
+  const applyEdit = useApplyAdvice();
   const isCurrent = useSession((state) => !state.assessing);
   const { pointing, endPreview } = useHoverPreview(isCurrent ? repair?.commands : undefined);
   const apply = ({ detail: clicks }: { detail: number }): void => {
