@@ -4,7 +4,7 @@ import type { DesignBundle } from '../design-bundle.ts';
  * Whether a bundle can be installed. All but `ready` are drafts.
  * - `unfinished`: the design lacks masters or etcd.
  * - `errors`: the design has errors.
- * - `assumed`: the design has errors only with the values that Quorate assumed.
+ * - `errorsOnceInstalled`: only the cluster that the files would install has errors.
  * - `unbuildable`: the files do not build a part of the design, and the user has not taken it on.
  * - `incomplete`: files that the installer needs could not be written.
  * - `examples`: Quorate chose values that the user left open.
@@ -12,7 +12,7 @@ import type { DesignBundle } from '../design-bundle.ts';
 export type Readiness =
   | 'unfinished'
   | 'errors'
-  | 'assumed'
+  | 'errorsOnceInstalled'
   | 'unbuildable'
   | 'incomplete'
   | 'examples'
@@ -26,7 +26,7 @@ export interface BundleOutline extends Omit<DesignBundle, 'files'> {
 export function readinessOf(bundle: BundleOutline): Readiness {
   if (bundle.isSketch) return 'unfinished';
   if (bundle.errors.length > 0) return 'errors';
-  if (bundle.assumedErrors.length > 0) return 'assumed';
+  if (bundle.errorsOnceInstalled.length > 0) return 'errorsOnceInstalled';
   if (bundle.obstacles.length > 0) return 'unbuildable';
   if (bundle.absent.length > 0) return 'incomplete';
   return bundle.chosen.length > 0 ? 'examples' : 'ready';

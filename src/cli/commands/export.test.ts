@@ -47,7 +47,7 @@ it.each(['kind', 'kind.zip'])(
   'writes Config files to %s, and then keeps the kind unless a flag names the other',
   async (output) => {
     const marks = async (flag = ''): Promise<string[]> =>
-      (await exportedPaths(`single-master -o ${output} ${flag}`)).filter((each) =>
+      (await exportedPaths(`stacked-3-zones -o ${output} ${flag}`)).filter((each) =>
         ['OPERATIONS.md', 'setup.sh'].includes(each),
       );
     expect(await marks()).toEqual(['OPERATIONS.md']);
@@ -114,13 +114,43 @@ it('writes the files of a design with an error, but exits with 1 and ends with t
   expect(lastLines(err, 3)).toEqual([
     'Do not install these files. The design has 1 error:',
     expect.stringContaining('10.0.0.999'),
-    'Next, correct or waive this error, and export again.',
+    'Next, fix this error and export again. “quorate check” explains how.',
   ]);
 });
 
-it('exits with 0 for a red verdict without an error', async () => {
-  const red = topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+it.each(['next', 'accept-loss'])('fails for a red design until the printed --apply %s has run', async (id) => {
+  const red = topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.100').oneSegment().build();
   expect(judge(indexTopology(red)).colour).toBe('red');
   writeFileSync('red.json', writeDocument(red));
-  expect((await runCli('export red.json -o red')).status).toBe(0);
+  const line = `export red.json -o ${id} --install-scripts`;
+  const refuses = (): boolean => /^has_errors </m.test(readFileSync(`${id}/setup.sh`, 'utf8'));
+  const { status, err } = await runCli(line);
+  expect([status, refuses()]).toEqual([1, true]);
+  expect(err).toContain('Do not install these files.');
+  const command = `edit red.json --apply ${id}`;
+  expect(err).toContain(`quorate ${command}\n`);
+  await runCli(command);
+  expect([(await runCli(line)).status, refuses()]).toEqual([0, false]);
+});
+
+it('fails like check for an error that depends on the date, but writes the same files', async () => {
+  const design = bankDesign();
+  const waiver = { rule: 'control-plane/support-ended', severity: 'error', reason: 'Policy' } as const;
+  writeFileSync('dated.json', writeDocument({ ...design, checks: { ...design.checks, waivers: [waiver] } }));
+  const statuses = async (today: string) => [
+    (await runCli('check dated.json', { today })).status,
+    (await runCli(`export dated.json -o ${today}.zip`, { today })).status,
+  ];
+  expect([await statuses('2020-01-01'), await statuses('2099-01-01')]).toEqual([[0, 0], [1, 1]]);
+  expect(readFileSync('2099-01-01.zip').equals(readFileSync('2020-01-01.zip'))).toBe(true);
+});
+
+it('passes like check if only an assumed answer causes an error, but says not to install', async () => {
+  const design = topology().stacked(3).loadBalancers(1).vip('10.0.0.100').build();
+  design.checks.unknown = [{ fact: 'load-balancers' }];
+  writeFileSync('open.json', writeDocument(design));
+  const { status, err } = await runCli('export open.json -o open --install-scripts');
+  expect([status, (await runCli('check open.json')).status]).toEqual([0, 0]);
+  expect(err).toContain('Do not install these files. The installed cluster would have');
+  expect(readFileSync('open/setup.sh', 'utf8')).toMatch(/^has_errors </m);
 });

@@ -11,6 +11,7 @@ import { haproxyFile, keepalivedFile } from '../../testing/imports/imported.ts';
 import { questionOf } from '../../verdict/unknown/questions.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 import { judge } from '../../verdict/judge/judge.ts';
+import { errorsAmong, judgeProblems } from '../../verdict/judge/problems.ts';
 
 workInEmptyFolder();
 
@@ -134,8 +135,9 @@ it.each<[string, Files]>([
       ),
     },
   ],
-])('finds no error in %s', async (_, files) => {
-  expect((await runImport(files)).said).not.toContain('error');
+])('finds no fault in %s', async (_, files) => {
+  const { diagnostics } = judgeProblems(indexTopology((await runImport(files)).design));
+  expect(errorsAmong(diagnostics).filter(({ isRisk }) => !isRisk)).toEqual([]);
 });
 
 it('lets the user say whether a master that is not ready runs', async () => {

@@ -10,7 +10,7 @@ beforeEach(() => {
 });
 
 const keys = '/pki/out/\n/hosts/*/etc/etcd/pki/\n/hosts/*/etc/kubernetes/pki/\n';
-const [stacked, external] = ['single-master', 'external-5-5-3-zones'];
+const [stacked, external] = ['stacked-3-zones', 'external-5-5-3-zones'];
 
 async function exportOver(existing: string, line: string) {
   writeFileSync('out/.gitignore', existing);

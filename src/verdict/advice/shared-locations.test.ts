@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
+import { withAcceptedRisk } from '../../testing/designs/accepted-risk.ts';
 import { topology, TopologyBuilder } from '../../testing/topology-builder.ts';
 import { compareDesigns } from './compare.ts';
 
@@ -31,7 +32,7 @@ it('still sees what becomes worse together with new zones', () => {
 
 it('counts the errors of the designs, not those of their copies without zones', () => {
   const [single, stacked] = ['single-master', 'stacked-3-zones'].map((id) =>
-    indexTopology(templateById(id)!.build()),
+    indexTopology(withAcceptedRisk(templateById(id)!.build())),
   );
   const { rows, regressions } = compareDesigns(single!, stacked!);
   expect(regressions).toEqual([]);

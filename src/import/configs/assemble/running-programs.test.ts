@@ -72,8 +72,10 @@ describe('the flags of one host', () => {
     expect(own.alarms).not.toContain('lb/port-clash');
     expect(own.verdict).toMatch(/^Survives/);
     const forKubeadm = designWithInstaller('kubeadm', own.topology);
-    const errorsOf = (design: Topology): string =>
-      JSON.stringify(buildDesignBundle(design, 'en').errors);
+    const errorsOf = (design: Topology): string => {
+      const { errors, errorsOnceInstalled } = buildDesignBundle(design, 'en');
+      return JSON.stringify([errors, errorsOnceInstalled]);
+    };
     expect(errorsOf(own.topology)).not.toContain('"listener"');
     expect(errorsOf(forKubeadm)).toContain('"listener"');
     const all = await importWithVerdict(files(() => ''));

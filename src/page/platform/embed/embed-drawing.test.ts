@@ -49,3 +49,20 @@ it('reads only shapes and texts from a snapshot', () => {
   expect(snapshotWith(svgElement('rect', { fill: 'url(#a)' }))).toBeUndefined();
   expect(decodeSnapshot(`${snapshotPrefix}cut`)).toBeUndefined();
 });
+
+it('opens a stored snapshot that counts the causes of the verdict separately', () => {
+  const drawing = drawForEmbed(indexTopology(topology().stacked(1).build()), new Map(), look);
+  const counts = [
+    { kind: 'error', icon: 'error', count: 1 },
+    { kind: 'cause', icon: 'error', count: 2 },
+    { kind: 'info', icon: 'info', count: 4 },
+  ];
+  const view = { language: 'en', title: 'lab', verdict: { counts }, wide: drawing, upright: drawing };
+  const stored = JSON.stringify({ views: [view], darkColours: {} });
+  expect(decodeSnapshot(snapshotPrefix + deflateToBase64Url(stored))?.views[0]?.verdict).toEqual({
+    counts: [
+      { icon: 'error', count: 3 },
+      { icon: 'info', count: 4 },
+    ],
+  });
+});
