@@ -50,7 +50,10 @@ describe('checkedPlan', () => {
 });
 
 describe('the risks of a plan', () => {
-  const forLearning = (design: Topology): Topology => ({ ...design, checks: { ...design.checks, profile: 'learning' } });
+  const forLearning = (design: Topology): Topology => ({
+    ...design,
+    checks: { ...design.checks, profile: 'learning' },
+  });
   const oneMaster = (workers: number): Topology =>
     forLearning(withAddressesByName(topology().stacked(1).workers(workers).build()));
   const inZones = (zones: number): Topology =>

@@ -4,7 +4,9 @@ import { expect, test } from '../../support/fixtures.ts';
 
 const choicesName = { name: 'Repair the design or accept the risk' };
 
-test('Export accepts the risk of a single master by keyboard, and undoes that', async ({ designer }) => {
+test('Export accepts the risk of a single master by keyboard, and undoes that', async ({
+  designer,
+}) => {
   const { page } = designer;
   await designer.startFrom('single-master');
   await designer.judged();
@@ -22,6 +24,7 @@ test('Export accepts the risk of a single master by keyboard, and undoes that', 
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(dialog).toContainText('Do not install these files.');
+  await page.keyboard.press('Escape');
   expect((await designer.topology()).checks.waivers).toEqual([]);
 });
 
@@ -34,7 +37,10 @@ for (const panel of ['files', 'hosts'] as const) {
     const buttons = page.getByRole('group', choicesName).getByRole('button');
     await expect(buttons).toHaveText([/3 masters/, 'Accept the risk']);
     await buttons.first().click();
-    await expect(page.getByTestId(testIds.verdictSentence)).not.toHaveAttribute('data-colour', 'red');
+    await expect(page.getByTestId(testIds.verdictSentence)).not.toHaveAttribute(
+      'data-colour',
+      'red',
+    );
     await expect(buttons).toHaveText(['Undo']);
   });
 }

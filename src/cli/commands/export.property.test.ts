@@ -1,8 +1,6 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { installedDesign } from '../../bundle/documents/installed-design.ts';
-import { indexTopology } from '../../design/graph/topology-index.ts';
 import { withDesignNotes } from '../../design/model/notes.ts';
 import { installerIds } from '../../design/model/schema/cluster.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -14,7 +12,6 @@ import {
 } from '../../testing/generators/arbitrary-installer.ts';
 import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
-import { undatedCheckOf } from '../../verdict/diagnostics/run.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
@@ -60,16 +57,18 @@ const edits: readonly ((design: Topology) => Topology)[] = [
   }),
 ];
 
-it('exits with 1 exactly for an error that is not a value to fill in', async () => {
+it('exits with the code of check, and then says not to install the files', async () => {
   const [passing, failing] = [countCases(3), countCases(3)];
   await fc.assert(
     fc.property(designs, flags, async (design, flag) => {
-      // The files correct the faults of imported configs, so those are no reason to fail.
-      const { diagnostics } = undatedCheckOf(installedDesign(indexTopology(design)));
-      const isWrong = diagnostics.some(({ severity, isGap }) => severity === 'error' && !isGap);
       const { status, err } = await exportAnew(design, 'status.zip', flag);
-      (isWrong ? failing : passing)(design);
-      expect([status, err.includes('Do not install')]).toEqual([Number(isWrong), isWrong]);
+      const checked = await runCli('check design.json --format json');
+      const hasErrors = JSON.parse(checked.out).counts.error > 0;
+      (hasErrors ? failing : passing)(design);
+      expect([status, err.includes('Do not install these files. The design has')]).toEqual([
+        checked.status,
+        hasErrors,
+      ]);
     }),
     runs,
   );

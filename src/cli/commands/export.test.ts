@@ -118,30 +118,49 @@ it('writes the files of a design with an error, but exits with 1 and ends with t
   ]);
 });
 
-it.each(['next', 'accept-loss'])('fails for a red design until the printed --apply %s has run', async (id) => {
-  const red = topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.100').oneSegment().build();
-  expect(judge(indexTopology(red)).colour).toBe('red');
-  writeFileSync('red.json', writeDocument(red));
-  const line = `export red.json -o ${id} --install-scripts`;
-  const refuses = (): boolean => /^has_errors </m.test(readFileSync(`${id}/setup.sh`, 'utf8'));
-  const { status, err } = await runCli(line);
-  expect([status, refuses()]).toEqual([1, true]);
-  expect(err).toContain('Do not install these files.');
-  const command = `edit red.json --apply ${id}`;
-  expect(err).toContain(`quorate ${command}\n`);
-  await runCli(command);
-  expect([(await runCli(line)).status, refuses()]).toEqual([0, false]);
-});
+it.each(['next', 'accept-loss'])(
+  'fails for a red design until the printed --apply %s has run',
+  async (id) => {
+    const red = topology()
+      .zones(2)
+      .stacked(3)
+      .loadBalancers(2)
+      .vip('10.0.0.100')
+      .oneSegment()
+      .build();
+    expect(judge(indexTopology(red)).colour).toBe('red');
+    writeFileSync('red.json', writeDocument(red));
+    const line = `export red.json -o ${id} --install-scripts`;
+    const refuses = (): boolean => /^has_errors </m.test(readFileSync(`${id}/setup.sh`, 'utf8'));
+    const { status, err } = await runCli(line);
+    expect([status, refuses()]).toEqual([1, true]);
+    expect(err).toContain('Do not install these files.');
+    const command = `edit red.json --apply ${id}`;
+    expect(err).toContain(`quorate ${command}\n`);
+    await runCli(command);
+    expect([(await runCli(line)).status, refuses()]).toEqual([0, false]);
+  },
+);
 
 it('fails like check for an error that depends on the date, but writes the same files', async () => {
   const design = bankDesign();
-  const waiver = { rule: 'control-plane/support-ended', severity: 'error', reason: 'Policy' } as const;
-  writeFileSync('dated.json', writeDocument({ ...design, checks: { ...design.checks, waivers: [waiver] } }));
+  const waiver = {
+    rule: 'control-plane/support-ended',
+    severity: 'error',
+    reason: 'Policy',
+  } as const;
+  writeFileSync(
+    'dated.json',
+    writeDocument({ ...design, checks: { ...design.checks, waivers: [waiver] } }),
+  );
   const statuses = async (today: string) => [
     (await runCli('check dated.json', { today })).status,
     (await runCli(`export dated.json -o ${today}.zip`, { today })).status,
   ];
-  expect([await statuses('2020-01-01'), await statuses('2099-01-01')]).toEqual([[0, 0], [1, 1]]);
+  expect([await statuses('2020-01-01'), await statuses('2099-01-01')]).toEqual([
+    [0, 0],
+    [1, 1],
+  ]);
   expect(readFileSync('2099-01-01.zip').equals(readFileSync('2020-01-01.zip'))).toBe(true);
 });
 

@@ -10,7 +10,8 @@ import { pageWords, severityNames } from './words.ts';
 
 const texts = localizedTexts({
   title: 'Rules',
-  count: 'Quorate checks every design with these {count} rules. A problem that makes the verdict red is always an error, even if its rule has a lower severity.',
+  count:
+    'Quorate checks every design with these {count} rules. A problem that makes the verdict red is always an error, even if its rule has a lower severity.',
   more: 'For the reason and the sources of a rule, press `R` in the designer, or run `quorate rules etcd/two-members`.',
   problem: 'Problem',
   notBuilt: 'Checks that are not built',

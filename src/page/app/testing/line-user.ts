@@ -143,8 +143,9 @@ export class LineUser {
       } = this;
       if (first === undefined) return buttons;
       // Answering a question may reveal errors. A remedy must add none, except those that ask how
-      // clients reach the API (`asksFront`).
-      const count = (): number => this.errors.filter(({ asksFront }) => !asksFront).length;
+      // clients reach the API (`asksFront`). It may uncover the next cause of a red verdict.
+      const count = (): number =>
+        this.errors.filter(({ asksFront, isRisk }) => !asksFront && !isRisk).length;
       const errors = buttons.are === 'remedy' ? count() : Infinity;
       this.click(first);
       if (errors !== Infinity && count() > errors) this.fail('The click added errors');

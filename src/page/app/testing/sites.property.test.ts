@@ -118,10 +118,11 @@ it('gives each choice the verdict and the hosts that it announced, and a way on 
     { numRuns: 50 },
   ));
 
-it('asks for the front of two sites, although no answer makes them green', async () => {
+it('offers the repair for two sites before it asks for their front', async () => {
   const rows = ['lb1,lb,A', 'lb2,lb,B', 'm1,master+etcd,A', 'm2,master+etcd,A', 'm3,master+etcd,B'];
   const user = await userAfterPasting(['name,role,site', ...rows].join('\n'));
-  expect([user.assessment.statement.state, user.buttons.are]).toEqual(['fails', 'front']);
+  expect([user.assessment.statement.state, user.buttons.are]).toEqual(['fails', 'remedy']);
+  user.reachGreen();
 });
 
 it('asks for the racks of new devices, and does not count them among any two hosts', async () => {
@@ -209,12 +210,10 @@ it('offers a VIP to load balancers that share none today', async () => {
   expect(user.assessment.remedy?.front).toBe('pair');
 });
 
-it('asks where etcd runs before it moves an assumed member', async () => {
+it('offers the repair of a red verdict, and asks where etcd runs in Problems', async () => {
   const user = await userAfterPasting('name,role,site\nm1,master,A\nm2,master,A\nm3,master,B');
   user.click(loadBalancingChoices(user.index).find(({ front }) => front === 'dns')!);
-  expect(user.edits.map(({ label }) => english(label))).toEqual([
-    'etcd runs on the masters',
-    'etcd runs on other hosts',
-  ]);
+  expect(user.buttons.are).toBe('remedy');
+  expect(user.assessment.unknown.map(({ key }) => key).join()).toContain('etcd-placement');
   user.reachGreen();
 });

@@ -113,7 +113,9 @@ function BundleBrowser({ bundle }: { readonly bundle: DesignBundle }): ReactNode
           <div className={styles['footer']}>
             {!fitsHead && <ReadinessLine {...about} />}
             {showsList && <BundleNextStep {...about} aboutConfigs={t('next.configs')} />}
-            {showsList && riskChoices && <ButtonGroup {...riskChoices} />}
+            {showsList && riskChoices && (
+              <ButtonGroup {...riskChoices} className={styles['riskChoices']} />
+            )}
             {!fitsHead && <BundleButtons {...about} />}
           </div>
         }

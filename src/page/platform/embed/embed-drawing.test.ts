@@ -57,7 +57,13 @@ it('opens a stored snapshot that counts the causes of the verdict separately', (
     { kind: 'cause', icon: 'error', count: 2 },
     { kind: 'info', icon: 'info', count: 4 },
   ];
-  const view = { language: 'en', title: 'lab', verdict: { counts }, wide: drawing, upright: drawing };
+  const view = {
+    language: 'en',
+    title: 'lab',
+    verdict: { counts },
+    wide: drawing,
+    upright: drawing,
+  };
   const stored = JSON.stringify({ views: [view], darkColours: {} });
   expect(decodeSnapshot(snapshotPrefix + deflateToBase64Url(stored))?.views[0]?.verdict).toEqual({
     counts: [
