@@ -12,6 +12,8 @@ import {
 } from '../../testing/generators/arbitrary-installer.ts';
 import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
+import { ordinaryDesign } from '../../testing/generators/ordinary-design.ts';
+import { withAcceptedRisk } from '../../testing/designs/accepted-risk.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
@@ -58,9 +60,10 @@ const edits: readonly ((design: Topology) => Topology)[] = [
 ];
 
 it('exits with the code of check, and then says not to install the files', async () => {
+  const mixed = fc.oneof(designs, ordinaryDesign.map(withAcceptedRisk));
   const [passing, failing] = [countCases(3), countCases(3)];
   await fc.assert(
-    fc.property(designs, flags, async (design, flag) => {
+    fc.property(mixed, flags, async (design, flag) => {
       const { status, err } = await exportAnew(design, 'status.zip', flag);
       const checked = await runCli('check design.json --format json');
       const hasErrors = JSON.parse(checked.out).counts.error > 0;
