@@ -50,6 +50,6 @@ it('writes Config files, and keeps Install scripts once an option has named them
 it('says first and last that the files of a design with an error must not be installed', async () => {
   await runCli('new --template stacked-3-zones --set master-2.addresses=10.0.0.999 -o wrong.yaml');
   expect(await callExport({ file: 'wrong.yaml', to: 'wrong' })).toMatch(
-    /^Wrote wrong, but its files must not be installed[^]*10\.0\.0\.999.*\nNext, correct .*$/,
+    /^Wrote wrong, but its files must not be installed[^]*10\.0\.0\.999.*\nNext, fix .*$/,
   );
 });
