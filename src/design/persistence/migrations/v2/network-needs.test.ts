@@ -48,3 +48,14 @@ it('extends the answer about the third site to all zones without a single uplink
     behind,
   ]);
 });
+
+it('gives the links to a template from before placeholders were marked, and keeps its subnet', () => {
+  const network = { hostSubnets: [{ cidr: subnet, stretched: true }] };
+  const hosts = [{ id: 'h', name: 'h', addresses: ['10.0.0.21'] }];
+  expect(
+    migrateDocument({ apiVersion: 'quorate/v1', failureDomains: ofTemplate, hosts, network }),
+  ).toMatchObject({
+    failureDomains: ofTemplate.map((each) => ({ ...each, ownLines: true })),
+    network,
+  });
+});

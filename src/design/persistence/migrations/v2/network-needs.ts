@@ -19,9 +19,11 @@ export function withNetworkNeedsOnZones(document: Fields): Fields {
   const zones = locations.filter(({ kind }) => kind === 'zone');
   const isSketch = nodeAddressesIn(document).every((each) => placeholders.has(each));
   const hasVlan = isSketch && subnets.some(isTemplateVlan);
+  const hasTemplateNetwork = subnets.some((each) =>
+    isPlaceholder(each) ? isSketch : isFirstVlan(each),
+  );
   const isTemplate =
-    hasVlan ||
-    (isSketch && subnets.some(isPlaceholder) && zones.some(({ id }) => templateZone.test(`${id}`)));
+    hasVlan || (hasTemplateNetwork && zones.some(({ id }) => templateZone.test(String(id))));
   const hasLinks = (isTemplate && zones.length > 1) || zones.some(({ ownLines }) => ownLines);
   const sites = hasVlan ? sitesAmong(locations) : [];
   const segment = locations.find((each) => each['segment'])?.['segment'] ?? 'net-1';
@@ -48,6 +50,10 @@ export function withNetworkNeedsOnZones(document: Fields): Fields {
 
 /** The ID of a zone in a template or a found design. A zone that the user draws gets a number. */
 const templateZone = /^zone-[a-z]$/;
+
+/** The VLAN of the templates from before Quorate marked its placeholders. */
+const isFirstVlan = (subnet: unknown): boolean =>
+  isRecord(subnet) && subnet['cidr'] === '10.0.0.0/24' && subnet['stretched'] === true;
 
 const isLinkOpen = ({ through, ownLines }: Fields): boolean =>
   through === undefined && ownLines === undefined;
