@@ -136,7 +136,7 @@ it.each(['10.0.0', '10.4.0'])('suggests addresses in all zones after %s.50', (ne
 function withoutVlan(design: Topology): Topology {
   return {
     ...design,
-    failureDomains: design.failureDomains.map(({ segment: _, ...each }) => each),
+    failureDomains: design.failureDomains.map((each) => ({ ...each, segment: undefined })),
   };
 }
 
