@@ -1,6 +1,8 @@
 /** What a verdict needs from the network is either specified and shown, or asked. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { thirdZoneOffers } from '../../design/commands/offers/families/third-zone.ts';
+import { possibleOffers } from '../../design/commands/offers/offer.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage, type Message } from '../../design/model/message.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
@@ -125,6 +127,24 @@ it('specifies only the links of the third zone that a repair adds, and says so',
   expect(en(describeNeeds(verdictOf(after)))).toBe(
     `Needs independent links from ${added?.name} to fra and muc`,
   );
+});
+
+it('keeps a single uplink when it adds a third zone, unless a step of its own orders a second link', () => {
+  const listed = listWith(['fra', 'muc', 'fra']);
+  const [fra, muc] = listed.failureDomains;
+  const patch = { through: fra!.id };
+  const before = runCommands(listed, {
+    type: 'update-element',
+    collection: 'failureDomains',
+    id: muc!.id,
+    patch,
+  });
+  const index = indexTopology(before);
+  const [offer] = possibleOffers(index, thirdZoneOffers(index));
+  expect(runCommands(before, ...offer!.commands).failureDomains.slice(0, 2)).toEqual(
+    before.failureDomains,
+  );
+  expect(bestRepair(index)?.moves.map(en)).toContain('Add a second link for muc');
 });
 
 it('makes the template with two zones green with one repair', () => {
