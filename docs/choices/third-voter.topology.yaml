@@ -24,16 +24,22 @@ hosts:
     addresses:
       - 10.1.0.11
     interface: eth0
+    placeholders:
+      - eth0
   - id: host-2
     name: host-2
     addresses:
       - 10.1.0.12
     interface: eth0
+    placeholders:
+      - eth0
   - id: host-3
     name: voter
     addresses:
       - 10.1.0.13
     interface: eth0
+    placeholders:
+      - eth0
 components:
   - id: control-plane-1
     host: host-1
@@ -100,7 +106,5 @@ scenarios: []
 checks:
   profile: production
   waivers: []
-  examples:
-    - eth0
 layout: {}
 views: {}

@@ -24,11 +24,15 @@ hosts:
     addresses:
       - 10.1.0.11
     interface: eth0
+    placeholders:
+      - eth0
   - id: host-2
     name: host-2
     addresses:
       - 10.1.0.12
     interface: eth0
+    placeholders:
+      - eth0
 components:
   - id: control-plane-1
     host: host-1
@@ -81,7 +85,5 @@ scenarios: []
 checks:
   profile: production
   waivers: []
-  examples:
-    - eth0
 layout: {}
 views: {}

@@ -37,30 +37,40 @@ hosts:
       - 10.1.0.5
     interface: eth0
     failureDomain: zone-1
+    placeholders:
+      - eth0
   - id: host-2
     name: lb-2
     addresses:
       - 10.2.0.5
     interface: eth0
     failureDomain: zone-2
+    placeholders:
+      - eth0
   - id: host-3
     name: master-1
     addresses:
       - 10.1.0.11
     interface: eth0
     failureDomain: zone-1
+    placeholders:
+      - eth0
   - id: host-4
     name: master-2
     addresses:
       - 10.2.0.11
     interface: eth0
     failureDomain: zone-2
+    placeholders:
+      - eth0
   - id: host-5
     name: master-3
     addresses:
       - 10.3.0.11
     interface: eth0
     failureDomain: zone-3
+    placeholders:
+      - eth0
 components:
   - id: load-balancer-1
     host: host-1
@@ -177,7 +187,5 @@ scenarios: []
 checks:
   profile: production
   waivers: []
-  examples:
-    - eth0
 layout: {}
 views: {}

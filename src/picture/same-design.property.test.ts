@@ -2,7 +2,6 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withDeviceCards } from '../design/graph/device-cards.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
-import { withExampleValues } from '../design/model/provenance/example-values.ts';
 import { renderMessage } from '../design/model/message.ts';
 import { hasChosenAddress } from '../design/model/schema/endpoint-traits.ts';
 import { type Topology, topologySchema } from '../design/model/topology.ts';
@@ -13,6 +12,7 @@ import { judge } from '../verdict/judge/judge.ts';
 import { descriptionOf, drawPictureWithBoxes } from './drawn/draw-picture.ts';
 import { captionOf } from './files/drawn/caption.ts';
 import { drawView } from './mermaid/registry.ts';
+import { listedPlaceholders, withOnlyPlaceholders } from '../testing/designs/placeholders.ts';
 
 /** Ordinary designs with hosts that have no role, and with examples among their addresses. */
 const designs = fc
@@ -24,7 +24,7 @@ const designs = fc
       ...design.endpoints.filter(hasChosenAddress).map(({ address }) => address),
       ...design.hosts.flatMap((host) => host.addresses),
     ];
-    return withExampleValues(
+    return withOnlyPlaceholders(
       design,
       addresses.filter((_, at) => at % step === 0),
     );
@@ -62,7 +62,7 @@ it('shows the same hosts and the same verdict in picture and Mermaid, and no exa
       expect(look).toBe(colour);
 
       const printed = new Set((svgMarkup(picture) + text).match(/[\d.]{7,}/g));
-      expect(design.checks.examples?.filter((each) => printed.has(each)) ?? []).toEqual([]);
+      expect(listedPlaceholders(design).filter((each) => printed.has(each)) ?? []).toEqual([]);
     }),
     { numRuns: 60 },
   );

@@ -17,9 +17,9 @@ import {
   apiRecordOf,
   describeSingleUplinks,
   isSiteFailoverOpen,
-  isStatedValue,
   siteFailoverRequests,
 } from './network-section.ts';
+import { hasNoRealAddress } from '../design/model/provenance/placeholders.ts';
 
 const texts = localizedTexts({
   network: 'one layer-2 network',
@@ -119,7 +119,7 @@ function vipReservations(index: TopologyIndex): Message[] {
   return virtualIps(index)
     .filter((vip) => vipHostsOf(index, vip).length > 0)
     .map((vip) =>
-      message(isStatedValue(index.topology, vip.address) ? texts.reserve : texts.reserveAny, {
+      message(hasNoRealAddress(vip) ? texts.reserveAny : texts.reserve, {
         address: vip.address,
         name: pictureName(vip),
         hosts: vipHostNames(index, { vips: [vip] }),

@@ -8,6 +8,7 @@ import { readLabDesign } from '../design.ts';
 import { labReleases, scriptFolder } from './cache.ts';
 import { kubeadmEtcdRelease } from '../../../src/design/model/releases/etcd.ts';
 import { releaseText } from '../../../src/design/model/releases/release.ts';
+import { withOnlyPlaceholders } from '../../../src/testing/designs/placeholders.ts';
 
 /** A template, in a release that the lab has. */
 function inRelease(template: string, release: string = labReleases.newest): Topology {
@@ -16,12 +17,12 @@ function inRelease(template: string, release: string = labReleases.newest): Topo
   return { ...topology, cluster: { ...topology.cluster, kubernetesVersion: release } };
 }
 
-/** The same without examples, and with one worker. */
+/** The same without placeholders, and with one worker. */
 function small(template: string, release: string = labReleases.newest): Topology {
   const topology = inRelease(template, release);
   const version = kubeadmEtcdRelease(release);
   return {
-    ...without(topology, /^worker-[23]/),
+    ...withOnlyPlaceholders(without(topology, /^worker-[23]/), []),
     etcdClusters: topology.etcdClusters.map((etcd) => ({
       ...etcd,
       ...(version && { version: releaseText(version) }),

@@ -39,42 +39,56 @@ hosts:
       - 10.0.0.11
     interface: eth0
     failureDomain: zone-1
+    placeholders:
+      - eth0
   - id: host-2
     name: lb-2
     addresses:
       - 10.0.0.12
     interface: eth0
     failureDomain: zone-2
+    placeholders:
+      - eth0
   - id: host-3
     name: cp-1
     addresses:
       - 10.0.0.21
     interface: eth0
     failureDomain: zone-1
+    placeholders:
+      - eth0
   - id: host-4
     name: cp-2
     addresses:
       - 10.0.0.22
     interface: eth0
     failureDomain: zone-2
+    placeholders:
+      - eth0
   - id: host-5
     name: cp-3
     addresses:
       - 10.0.0.23
     interface: eth0
     failureDomain: zone-3
+    placeholders:
+      - eth0
   - id: host-6
     name: wk-1
     addresses:
       - 10.0.0.41
     interface: eth0
     failureDomain: zone-1
+    placeholders:
+      - eth0
   - id: host-7
     name: wk-2
     addresses:
       - 10.0.0.42
     interface: eth0
     failureDomain: zone-2
+    placeholders:
+      - eth0
 components:
   - id: load-balancer-1
     host: host-1
@@ -194,7 +208,5 @@ scenarios: []
 checks:
   profile: multi-zone
   waivers: []
-  examples:
-    - eth0
 layout: {}
 views: {}

@@ -33,7 +33,8 @@ test('an empty page offers a file, all templates, and one that is drawn and chec
   await expect(verdict.survives('zone')).toBeVisible();
   await expect(canvas.shapes('control-plane')).toHaveCount(3);
   await expect(canvas.shapes('load-balancer')).toHaveCount(2);
-  expect(await canvas.shows(canvas.shape('region', 'region-1'))).toBe(true);
+  for (const zone of ['zone-a', 'zone-c'])
+    expect(await canvas.shows(canvas.shape('zone', zone))).toBe(true);
   await expect(verdict.survives('host')).toBeVisible();
   await designer.openPanel('problems');
   await problems.list.getByRole('button', { name: /^Before you install/ }).click();

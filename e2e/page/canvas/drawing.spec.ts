@@ -96,16 +96,18 @@ test.describe('on a design of three zones', () => {
 
   test('fits and zooms', async ({ designer }) => {
     const { canvas } = designer;
-    const region = canvas.shape('region', 'region-1');
+    const showsAll = async () =>
+      (await canvas.shows(canvas.shape('zone', 'zone-a'))) &&
+      canvas.shows(canvas.shape('zone', 'zone-c'));
     const fitted = await canvas.zoom();
     await canvas.press('zoom-in');
     await expect.poll(() => canvas.zoom()).toBeGreaterThan(fitted);
     await canvas.press('zoom-in');
     await canvas.press('zoom-in');
-    expect(await canvas.shows(region)).toBe(false);
+    expect(await showsAll()).toBe(false);
     await canvas.press('fit-view');
     await expect.poll(() => canvas.zoom()).toBe(fitted);
-    expect(await canvas.shows(region)).toBe(true);
+    expect(await showsAll()).toBe(true);
     await canvas.press('zoom-out');
     await expect.poll(() => canvas.zoom()).toBeLessThan(fitted);
   });

@@ -1,6 +1,8 @@
+import { templateById } from '../../../src/design/model/templates/registry.ts';
 import type { Locator } from '@playwright/test';
 import { expect, test } from '../../support/fixtures.ts';
 import type { DesignerPage } from '../../support/pages/designer-page.ts';
+import { withOneRegion } from '../../../src/testing/designs/one-region.ts';
 
 const beside = { x: 900, y: 200 };
 
@@ -61,7 +63,10 @@ test('zoomed out, a note stays readable and the name of the region stays whole',
   page,
 }) => {
   const { canvas } = designer;
+  const design = withOneRegion(templateById('stacked-3-zones')!.build());
   await designer.startFrom('stacked-3-zones');
+  await designer.openFiles({ name: 'region.topology.json', content: JSON.stringify(design) });
+  await expect(canvas.shapes('region')).toHaveCount(1);
   await canvas.dropOnHost('note', 'master-1');
   await page.keyboard.insertText('On loan until May');
   await page.keyboard.press('Enter');

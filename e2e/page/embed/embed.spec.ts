@@ -58,7 +58,6 @@ test('an embedded design has its verdict, works by keyboard and links to the app
   await expect(embed.picture).toHaveAccessibleName(/Three masters in three zones/);
   await expect(embed.verdict.getByRole('listitem')).not.toHaveCount(0);
   const { failureDomains, hosts, components, endpoints } = topology;
-  // A single region has no shape.
   const zones = failureDomains.filter(({ kind }) => kind === 'zone');
   const drawn = zones.length + hosts.length + components.length + endpoints.length;
   await expect(embed.boxes).toHaveCount(drawn);

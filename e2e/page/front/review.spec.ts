@@ -1,6 +1,6 @@
-import { isExample } from '../../../src/design/model/provenance/example-values.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import type { DesignerPage } from '../../support/pages/designer-page.ts';
+import { isPlaceholderIn } from '../../../src/testing/designs/placeholders.ts';
 
 const masters = ['anna', 'bert', 'cleo', 'dora', 'emil'];
 
@@ -31,7 +31,7 @@ async function paste(designer: DesignerPage, rows: readonly string[]): Promise<v
 async function typedHosts(designer: DesignerPage): Promise<string[]> {
   const design = await designer.topology();
   return design.hosts
-    .filter(({ addresses }) => !isExample(design, addresses[0]!))
+    .filter(({ addresses }) => !isPlaceholderIn(design, addresses[0]!))
     .map(({ name, addresses, failureDomain }) => `${name} ${addresses[0]} ${failureDomain}`)
     .toSorted();
 }

@@ -11,7 +11,7 @@ fra2-k8s-cp01\t10.20.2.11\tFRA-2\tmaster
 fra2-k8s-cp02\t10.20.2.12\tFRA-2\tmaster
 muc-k8s-cp01\t10.30.1.11\tMUC\tmaster`;
 
-test('the cluster of a bank takes at most 29 actions to a zip without examples', async ({
+test('the cluster of a bank takes at most 30 actions to a zip without examples', async ({
   designer,
 }) => {
   const { page, canvas, inspector, verdict } = designer;
@@ -37,6 +37,8 @@ test('the cluster of a bank takes at most 29 actions to a zip without examples',
     ...answer('By BGP'),
     () => designer.press('show-hosts'),
     enter('etcd backup target', 'backup.bank.example'),
+    // The names of the two appliances.
+    click('Keep the suggestions'),
     async () => {
       await page.keyboard.press('Control+k');
       await page.keyboard.type('ssh user');
@@ -60,7 +62,7 @@ test('the cluster of a bank takes at most 29 actions to a zip without examples',
   await expect(verdict.sentence).toHaveText(/^Survives any two hosts or one zone \(one of /);
   await expect(designer.files.state).toHaveText(label('files:state.ready'));
   const download = await designer.files.downloadZip();
-  expect(actions.length + 1).toBeLessThanOrEqual(29);
+  expect(actions.length + 1).toBeLessThanOrEqual(30);
 
   expect(download.suggestedFilename()).toBe('Five-masters-in-three-zones-configs.zip');
   await designer.files.chooseInstaller();

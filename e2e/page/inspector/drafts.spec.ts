@@ -5,6 +5,7 @@ import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy } from '../../support/labels.ts';
 import { bytesOf, DesignerPage } from '../../support/pages/designer-page.ts';
 import { readZip } from '../../support/zip.ts';
+import { listedPlaceholders } from '../../../src/testing/designs/placeholders.ts';
 
 // A field changes the design once, when the user leaves it. No fragment is stored, and nothing typed
 // is dropped in silence.
@@ -89,13 +90,13 @@ test('half an address is refused, undo brings the example back, and retyping con
   await expect(address).toHaveValue('10.0.0.22');
   await expect(address).toHaveAccessibleDescription(example);
   await typeOver(address, '10.0.0.22\n');
-  expect((await designer.topology()).checks.examples).not.toContain('10.0.0.22');
+  expect(listedPlaceholders(await designer.topology())).not.toContain('10.0.0.22');
 
   await designer.openPanel('settings');
   await designer.undoButton().click();
-  expect((await designer.topology()).checks.examples).toContain('10.0.0.0/24');
+  expect(listedPlaceholders(await designer.topology())).toContain('10.0.0.0/24');
   await designer.inspector.enter(designer.inspector.text('network.hostSubnets'), '10.0.0.0/24');
-  expect((await designer.topology()).checks.examples).not.toContain('10.0.0.0/24');
+  expect(listedPlaceholders(await designer.topology())).not.toContain('10.0.0.0/24');
 });
 
 test('a percentage takes a decimal comma, and a refused one is quoted', async ({

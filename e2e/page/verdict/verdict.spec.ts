@@ -1,3 +1,4 @@
+import { withOneRegion } from '../../../src/testing/designs/one-region.ts';
 import { topology } from '../../../src/testing/topology-builder.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy, partOfLabel, wholeLabel } from '../../support/labels.ts';
@@ -9,6 +10,9 @@ test('the verdict names the larger of two zones, and changes after a fix', async
 }) => {
   const { verdict, canvas, inspector } = designer;
   await designer.startFrom(twoZones);
+  const design = withOneRegion(await designer.topology());
+  await designer.openFiles({ name: 'region.topology.json', content: JSON.stringify(design) });
+  await expect(canvas.shapes('region')).toHaveCount(1);
   await expect(verdict.fails('zone-a')).toBeVisible();
   await verdict.sentence.click();
   await expect(canvas.shape('zone', 'zone-a')).toHaveAttribute('aria-selected', 'true');

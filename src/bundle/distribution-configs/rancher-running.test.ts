@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
 import { distributionDesign } from '../../testing/designs/distribution-designs.ts';
 import { buildBundle } from '../bundle.ts';
+import { withOnlyPlaceholders } from '../../testing/designs/placeholders.ts';
 
 function textOf(design: Topology, name: RegExp): string {
   const { files } = buildBundle(design, { language: 'en' });
@@ -37,7 +38,8 @@ it('gives the schedule of snapshots as a default, and lists them before a restor
 it('says when the README of the config files lacks the step for the tokens', () => {
   const design = distributionDesign({ installer: 'k3s' });
   const hosts = design.hosts.map((host) => ({ ...host, interface: 'eth0' }));
-  const checks = { ...design.checks, examples: ['eth0'] };
-  expect(textOf({ ...design, hosts, checks }, /^README/)).toContain('has that step only');
+  expect(textOf(withOnlyPlaceholders({ ...design, hosts }, ['eth0']), /^README/)).toContain(
+    'has that step only',
+  );
   expect(textOf(design, /^README/)).not.toContain('has that step only');
 });

@@ -1,6 +1,5 @@
 import { vipHostsOf, virtualIps } from '../../design/graph/virtual-ips.ts';
-import { exampleInterface } from '../../design/model/provenance/example-values.ts';
-import { vipTakesInterface } from '../../design/model/provenance/omitted-interfaces.ts';
+import { placeholderInterface } from '../../design/model/provenance/placeholders.ts';
 import { installers, type InstallerId } from '../../design/model/control-plane/installer.ts';
 import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
 import { propertyLabels } from '../../design/model/properties/registry.ts';
@@ -104,13 +103,16 @@ function hostsWithIgnoredInterface(id: InstallerId, { index, site }: ExportConte
       // With the other installers, the interface takes effect only if all VIP holders have the same
       // one.
       const isCommon = new Set(holders.map((host) => host.interface)).size === 1;
-      return isCommon && vipTakesInterface(index.topology.cluster, vip) ? holders : [];
+      // The files of KubeKey and kubeasz never name one.
+      return isCommon && !['kubekey', 'kubeasz'].includes(index.topology.cluster.installer ?? '')
+        ? holders
+        : [];
     }),
   );
   const hasFlannel = id === 'k3s' && !userInstallsPodNetwork(index.topology.cluster);
   return site.hosts.filter(
     ({ host, controlPlane, worker, etcd }) =>
-      host.interface !== exampleInterface &&
+      host.interface !== placeholderInterface &&
       !vipHolders.has(host) &&
       !(hasFlannel && (controlPlane ?? worker ?? etcd) !== undefined),
   );

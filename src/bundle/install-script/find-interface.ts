@@ -1,4 +1,4 @@
-import { exampleInterface } from '../../design/model/provenance/example-values.ts';
+import { placeholderInterface } from '../../design/model/provenance/placeholders.ts';
 import { interfaceComments } from '../../design/site/found-interface.ts';
 import { defineFunction, shellComments, sh } from '../../format/shell.ts';
 
@@ -27,8 +27,8 @@ export const interfaceFunction = defineFunction('fill_in_interface PATH...', [
   'filled=$(mktemp -d)',
   'for path; do',
   '    mkdir -p "$filled${path%/*}"',
-  `    sed -e "s/^\\( *interface\\) ${exampleInterface}\\$/\\1 $interface/" -e "s/ dev ${exampleInterface}/ dev $interface/" \\`,
-  `        -e "/^ *iifname /s/${exampleInterface}/$interface/" \\`,
+  `    sed -e "s/^\\( *interface\\) ${placeholderInterface}\\$/\\1 $interface/" -e "s/ dev ${placeholderInterface}/ dev $interface/" \\`,
+  `        -e "/^ *iifname /s/${placeholderInterface}/$interface/" \\`,
   `        -e "/name: vip_interface\\$/{n;s/value: .*/value: '$interface'/;}" \\`,
   `        -e ${sh(`s/${interfaceComments.open}/${interfaceComments.found}/`)} ".$path" >"$filled$path"`,
   'done',

@@ -20,7 +20,7 @@ function fileOf(document: Topology, path: string, language: 'en' | 'zh' = 'en'):
 describe('network-team.md', () => {
   it('says what is open, because the network team gets no other page', () => {
     const page = fileOf(bankDesign({ siteFailover: undefined }).build(), 'network-team.md');
-    expect(page).toContain('These values are examples: `api.example.internal`');
+    expect(page).toContain('These values are placeholders: `api.example.internal`');
     expect(page).toContain('Not decided. The devices are in several sites.');
   });
 

@@ -25,7 +25,7 @@ import { balancerRequirements, usualTimes } from './requirements.ts';
 import { isHealthCheckedDns } from '../../design/model/load-balancing/dns-settings.ts';
 import { gslbRequestSection } from './checked-name.ts';
 import { unknownDeviceFacts } from '../../verdict/unknown/device-question.ts';
-import { isExample } from '../../design/model/provenance/example-values.ts';
+import { isExampleName, placeholdersIn } from '../../design/model/provenance/placeholders.ts';
 import { dnsNameOrIp } from '../../design/site/api-endpoint.ts';
 
 export const networkTeamPage = 'network-team.md';
@@ -52,7 +52,7 @@ export const networkTeamExporter: Exporter = {
       names.map((name) => gslbRequestSection(context, name)),
     ];
     const content = printMarkdown(
-      [hiddenComment(context.header), exampleValuesWarning(context, orders), orders],
+      [hiddenComment(context.header), placeholderWarning(context, orders), orders],
       context.language,
     );
     return {
@@ -63,13 +63,16 @@ export const networkTeamExporter: Exporter = {
 };
 
 /**
- * Returns a warning that lists the example values in `orders`. The README has one too, but the
+ * Returns a warning that lists the placeholders in `orders`. The README has one too, but the
  * network team gets only this page.
  */
-function exampleValuesWarning({ index, language }: ExportContext, orders: BlockPart): BlockPart {
-  const words = new Set(printMarkdown(orders, language).split('`'));
+function placeholderWarning({ index, language }: ExportContext, orders: BlockPart): BlockPart {
+  const text = printMarkdown(orders, language);
+  // The second pattern finds names outside of code spans, such as those of locations.
+  const words = new Set([...text.split('`'), ...(text.match(/[\w.-]*\w/g) ?? [])]);
   const values = [...words]
-    .filter((word) => /^[\w.:-]+$/.test(word) && isExample(index.topology, word))
+    .filter((word) => /^[\w.:-]+$/.test(word))
+    .filter((word) => isExampleName(word) || placeholdersIn(index.topology).has(word))
     .map((word) => inlineCode(word));
   return values.length > 0 && message(texts.draft, { values });
 }
@@ -291,7 +294,7 @@ const texts = localizedTexts({
   sites: 'Failover between sites',
   openFailover:
     'Not decided. The devices are in several sites. Tell the Kubernetes team how the address moves between them: by BGP, by DNS, in a shared subnet, or not at all.',
-  draft: 'This order is a draft. These values are examples: {values}.',
+  draft: 'This request is a draft. These values are placeholders: {values}.',
   pool: 'Pool',
   noMembers: 'The design has no masters behind this load balancer yet.',
   member: 'Member',

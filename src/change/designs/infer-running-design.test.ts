@@ -6,6 +6,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import { externalDesign, planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 import { checkedPlan } from '../checked-plan.ts';
 import { inferRunningDesign, hostListAsRunningDesign } from './infer-running-design.ts';
+import { markPlaceholders } from '../../testing/designs/placeholders.ts';
 
 it.each([
   ['1.32.77', '3.4.77'],
@@ -70,7 +71,7 @@ it('has no step for an interface that was open, but has for one that changes', (
     return design;
   };
   const open = withInterface('eth0');
-  open.checks.examples = ['eth0'];
+  markPlaceholders(open, ['eth0']);
   const plan = checkedPlan(open, withInterface('ens192'));
   expect(plan).toMatchObject({ steps: [], obstacles: [] });
   expect(renderMessage(plan.notes[0]!, 'en')).toContain('interface ens192 on lb-1');

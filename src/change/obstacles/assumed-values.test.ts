@@ -10,6 +10,7 @@ import { importFiles } from '../../testing/imports/imported.ts';
 import { planWithTexts, stackedDesign } from '../../testing/plans/planned.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
+import { withOnlyPlaceholders } from '../../testing/designs/placeholders.ts';
 
 const inventory =
   '[kube_control_plane]\ncp1 ip=10.0.0.11\ncp2 ip=10.0.0.12\ncp3 ip=10.0.0.13\n[kube_node]\nw1 ip=10.0.0.21\n';
@@ -54,10 +55,13 @@ it('does not give a new master of a real cluster an address that it chose', () =
   expect(planWithTexts(running, target).obstacles).toEqual([
     expect.stringContaining('Address of master-4'),
   ]);
-  const [open] = unfilledValuesOf(indexTopology(target));
-  expect(
-    planWithTexts(running, runCommands(target, planConfirmValue(target, open!)!)).obstacles,
-  ).toEqual([]);
+  const [address, name] = unfilledValuesOf(indexTopology(target)).map((open) =>
+    planConfirmValue(target, open)!,
+  );
+  expect(planWithTexts(running, runCommands(target, address!)).obstacles).toEqual([
+    expect.stringContaining('Name of master-4'),
+  ]);
+  expect(planWithTexts(running, runCommands(target, address!, name!)).obstacles).toEqual([]);
 });
 
 it('shows the steps between two templates', () => {
@@ -67,12 +71,11 @@ it('shows the steps between two templates', () => {
 
 it.each(['eth0', 'ens192'])('takes the interface %s from the running cluster', (device) => {
   const design = (masters: number, name: string, examples: string[]): Topology => {
-    const { hosts, checks, ...rest } = stackedDesign(masters);
-    return {
-      ...rest,
-      hosts: hosts.map((host) => ({ ...host, interface: name })),
-      checks: { ...checks, examples },
-    };
+    const { hosts, ...rest } = stackedDesign(masters);
+    return withOnlyPlaceholders(
+      { ...rest, hosts: hosts.map((host) => ({ ...host, interface: name })) },
+      examples,
+    );
   };
   const { plan, obstacles } = planWithTexts(design(3, device, []), design(5, 'eth0', ['eth0']));
   expect(obstacles).toEqual([]);

@@ -3,6 +3,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { distributionDesign } from '../../testing/designs/distribution-designs.ts';
 import { planWithTexts, withAddressesByName } from '../../testing/plans/planned.ts';
+import { withOnlyPlaceholders } from '../../testing/designs/placeholders.ts';
 
 describe.each(['k3s', 'rke2'] as const)('a plan for %s', (installer) => {
   function design(
@@ -99,9 +100,8 @@ describe.each(['k3s', 'rke2'] as const)('a plan for %s', (installer) => {
       ...host,
       interface: host.name === 'master-4' ? 'eth0' : 'ens18',
     }));
-    const checks = { ...five!.checks, examples: ['eth0'] };
     const run = (to: Topology) => planWithTexts(three!, to).steps('add-master')[0]?.run;
-    expect(run({ ...five!, hosts, checks })).toMatch(
+    expect(run(withOnlyPlaceholders({ ...five!, hosts }, ['eth0']))).toMatch(
       /interface of the VIP for master-4[^]*\$ sh tools/,
     );
     expect(run(five!)).not.toContain('interface of the VIP');

@@ -10,6 +10,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import { advise } from '../../verdict/advice/advise.ts';
 import { designAfter } from '../../verdict/advice/next-changes.ts';
 import { planChange } from '../make-plan.ts';
+import { withOnlyPlaceholders } from '../../testing/designs/placeholders.ts';
 
 /**
  * Gives each host without an address one in the subnet of its zone, from the number `first`. It
@@ -22,7 +23,7 @@ function withZonalAddresses(design: Topology, first: number): Topology {
       ? host
       : { ...host, addresses: [`10.${zone + 1}.0.${first + at}`] };
   });
-  return { ...design, hosts, checks: { ...design.checks, examples: [] } };
+  return withOnlyPlaceholders({ ...design, hosts }, []);
 }
 
 /** Clusters in two routed zones, one of which has the quorum. */

@@ -15,8 +15,8 @@ import { shortNameList } from './short-list.ts';
 
 const texts = localizedTexts({
   toFill: 'To fill in, in the designer or with “quorate edit” (see “quorate help edit”):',
-  example: '{name}: {example} is an example',
-  examples: '{name}: examples, such as {example}',
+  example: '{name}: {example} is a placeholder',
+  examples: '{name}: placeholders, such as {example}',
   gap: '{name}: not entered',
   forConfigFiles: '{value} (only for Config files)',
   keepNames: 'To keep the suggested names, run: {keepNames}',

@@ -123,6 +123,7 @@ it('fails for an export with an edited inventory, but not for a reformatted READ
 
 it('does not call a master replaced if only its ID differs', async () => {
   await runCli('new --template stacked-3-zones -o ids.json');
+  await runCli('edit ids.json --do keep-names');
   const text = readFileSync('ids.json', 'utf8');
   const { id } = (JSON.parse(text) as Topology).components[0]!;
   const references = new RegExp(`(?<!"name": )"${id}"`, 'g');

@@ -7,6 +7,7 @@ import { judge } from '../../verdict/judge/judge.ts';
 import { changeDesign } from './change-design.ts';
 import type { RequestedChanges } from './changes.ts';
 import { messageRenderer } from './voice.ts';
+import { isPlaceholder } from '../../design/model/provenance/placeholders.ts';
 
 /** The address that follows those of the masters, which a new host would get first. */
 const vip = '10.0.0.24';
@@ -22,7 +23,7 @@ it.each<RequestedChanges>([
   { do: ['endpoint kind=vip'], vip },
   { do: ['endpoint kind=vip'], set: { 'api-vip.address': vip, 'cluster.endpoint': vip } },
 ])('gives no new load balancer the address of the VIP: %j', (changes) => {
-  const { hosts, endpoints, checks, cluster } = changeThreeMasters(changes);
+  const { hosts, endpoints, cluster } = changeThreeMasters(changes);
   const proposed = ['10.0.0.10', '10.0.0.25'];
   expect(endpoints).toMatchObject([{ kind: 'vip', address: vip }]);
   expect(
@@ -31,7 +32,9 @@ it.each<RequestedChanges>([
       .flatMap(({ addresses }) => addresses)
       .toSorted(),
   ).toEqual(proposed);
-  expect(checks.examples?.toSorted()).toEqual(proposed);
+  expect(
+    hosts.flatMap((host) => host.addresses.filter((each) => isPlaceholder(host, each))).toSorted(),
+  ).toEqual(proposed);
   expect(proposed).not.toContain(cluster.endpoint);
 });
 

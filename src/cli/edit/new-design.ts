@@ -19,8 +19,9 @@ const texts = localizedTexts({
   extension: '{file}: the name of a design ends in .json or .yaml, such as prod.topology.json.',
   noStart: '{path} is not a file, a folder or a template. Templates: {templates}.',
   examples:
-    'The names, the addresses and the backup target are examples. Replace them with real ones.',
-  someExamples: 'The API endpoint and the backup target are examples. Replace them with real ones.',
+    'The names, the addresses and the backup target are placeholders. Replace them with real ones.',
+  someExamples:
+    'The API endpoint and the backup target are placeholders. Replace them with real ones.',
   helps: 'What would help: {remedies}.',
 });
 

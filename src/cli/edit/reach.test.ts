@@ -60,7 +60,7 @@ const ways: Readonly<Record<CommandType, RequestedChanges | string>> = {
   'set-storage': { set: { 'master-1.storage': 'san-a' } },
   'update-settings': { do: ['addresses network=10.20.0.0/24'] },
   'move-host': { do: ['move name=lb-1 to=zone-c'] },
-  'move-failure-domain': { do: ['move name=zone-c'] },
+  'move-failure-domain': { do: ['location kind=region name=eu', 'move name=zone-c to=eu'] },
   'move-component': { do: ['move name=etcd-1 to=worker-1'] },
   reorder: { do: ['reorder name=lb-2 before=lb-1'] },
   'add-scenario': { do: [drill] },
@@ -69,6 +69,7 @@ const ways: Readonly<Record<CommandType, RequestedChanges | string>> = {
   'add-note': { do: ['note on=lb-1 text=On loan'] },
   'update-note': { do: ['note on=lb-1 text=A'], set: { 'lb-1.note': 'B' } },
   'remove-note': { do: ['note on=lb-1 text=A'], set: { 'lb-1.note': '' } },
+  keep: { do: ['keep-names'] },
   suggest: 'Only the page suggests values. A script states them.',
   'set-layout': 'Places on the canvas mean nothing to the cluster.',
   paste: 'It needs a clipboard.',
@@ -159,7 +160,7 @@ it('sets and lists every property of the table', () => {
         });
       }
       const settable = Object.keys(properties[owner].rows).filter(
-        (key) => key !== 'faults' && key in properties[owner].shape,
+        (key) => key !== 'faults' && key !== 'placeholders' && key in properties[owner].shape,
       );
       expect(listed).toEqual(expect.arrayContaining(settable.map((key) => `${name}.${key}`)));
     }

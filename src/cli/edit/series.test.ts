@@ -35,15 +35,15 @@ it('names the hosts of an offer after the masters, as the page does', () => {
   expect(shownNames(after, after.hosts.slice(4))).toBe('(hlb-lb-01) (hlb-lb-02)');
 });
 
-it('counts the name of a new host as kept once its address is real, also by hand', () => {
+it('asks for the name of a new host even once its address is real, also by hand', () => {
   const before = cluster('cp1 cp2 cp3 wk1');
   const added = run(before, 'another like=wk1');
-  expect(openValues(added)).toEqual(['address', ...openValues(before)]);
+  expect(openValues(added)).toEqual(['address', 'name', ...openValues(before)]);
   const byHand = structuredClone(added);
   byHand.hosts[4]!.addresses = ['10.0.0.99'];
   for (const design of [run(added, 'addresses network=10.0.0.0/24'), byHand]) {
-    expect(openValues(design)).toEqual(openValues(before));
-    expect(shownNames(design)).toBe('cp1 cp2 cp3 wk1 wk2');
+    expect(shownNames(design)).toBe('cp1 cp2 cp3 wk1 (wk2)');
+    expect(openValues(run(design, 'keep-names'))).toEqual(openValues(before));
   }
 });
 

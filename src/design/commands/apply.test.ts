@@ -192,7 +192,9 @@ describe('changing an element', () => {
       id: 'zone-1',
       patch: { availability: undefined },
     });
-    expect(without.failureDomains).toEqual([{ id: 'zone-1', kind: 'zone', name: 'zone-a' }]);
+    expect(without.failureDomains).toEqual([
+      { id: 'zone-1', kind: 'zone', name: 'zone-a', placeholders: ['zone-a'] },
+    ]);
     expect(run(topology, change({ software: undefined })).components).toMatchObject([
       { software: 'haproxy' },
     ]);

@@ -6,6 +6,7 @@ import { describeChanges } from './describe-changes.ts';
 import { describeDiff } from './describe-diff.ts';
 import { diffTopologies } from './diff-topologies.ts';
 import { listChanges } from './list-changes.ts';
+import { markPlaceholders } from '../../testing/designs/placeholders.ts';
 
 it.each([
   ['k3s', true],
@@ -37,12 +38,12 @@ it.each([
 });
 
 it.each([
-  [['eth0'], 'eth0 (example) → ens192'],
+  [['eth0'], 'eth0 (placeholder) → ens192'],
   [[], 'eth0 → ens192'],
 ])('with the examples %j, a new interface gives “%s”', (examples, said) => {
   const design = () => topology().stacked(1);
   const before = design()
-    .with(({ checks }) => (checks.examples = examples))
+    .with((design) => markPlaceholders(design, examples))
     .build();
   const after = design()
     .with(({ hosts }) => (hosts[0]!.interface = 'ens192'))

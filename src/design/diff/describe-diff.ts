@@ -145,7 +145,7 @@ export class DiffDescriber {
     };
     return [
       ...(moved ? [moved] : []),
-      ...fields.flatMap((field) => this.describeProperty(owner, field)),
+      ...fields.flatMap((field) => this.describeProperty(owner, field, element?.id)),
     ];
   }
 
@@ -178,7 +178,7 @@ export class DiffDescriber {
       title: element === null ? verbatim(id) : elementTitle(collection, element, index, cluster),
       details: [
         ...moved,
-        ...fields.flatMap((field) => this.describeProperty(owner, field)).map(formatChange),
+        ...fields.flatMap((field) => this.describeProperty(owner, field, id)).map(formatChange),
       ],
     };
   }
@@ -260,7 +260,7 @@ export class DiffDescriber {
    * Describes one changed property. A list of devices or of kept kubeadm fields gives one entry per
    * changed item.
    */
-  describeProperty(owner: string, change: FieldChange): readonly ValueChange[] {
+  describeProperty(owner: string, change: FieldChange, element?: string): readonly ValueChange[] {
     if (owner === 'external-lb' && change.field === 'devices') {
       const told = deviceChanges(change, (side, id) => {
         if (id === undefined) return texts.nowhere;
@@ -268,6 +268,7 @@ export class DiffDescriber {
       });
       if (told.length > 0) return told;
     }
+    if (change.field === 'placeholders') return [this.#describeField('host', change)];
     if (owner === 'checks' && change.field === 'profile') {
       // A custom `goal` overrides the profile, so the text mentions that goal too.
       const told = this.#describeField(owner, change);
@@ -284,7 +285,7 @@ export class DiffDescriber {
       if (address === change.before) return [{ ...this.#describeField(owner, change), after }];
     }
     if (propertyOf(owner, change.field)?.control !== 'kept-fields') {
-      return [this.#describeField(owner, change)];
+      return [this.#describeField(owner, change, element)];
     }
     // Masks before it flattens, because a secret is known by its key.
     const masked = maskedChange(change);
@@ -297,7 +298,7 @@ export class DiffDescriber {
       );
   }
 
-  #describeField(owner: string, change: FieldChange): ValueChange {
+  #describeField(owner: string, change: FieldChange, element?: string): ValueChange {
     const { field, before, after } = maskedChange(change);
     const property = propertyOf(owner, field);
     const usual = property && properties[owner as PropertyOwner].usual[field];
@@ -319,8 +320,8 @@ export class DiffDescriber {
     ];
     return {
       field: propertyLabels(owner, [field]),
-      before: valueLabel(before) ?? describeChangedValue(field, was, is, this.#before),
-      after: valueLabel(after) ?? describeChangedValue(field, is, was, this.#after),
+      before: valueLabel(before) ?? describeChangedValue(field, was, is, this.#before, element),
+      after: valueLabel(after) ?? describeChangedValue(field, is, was, this.#after, element),
     };
   }
 

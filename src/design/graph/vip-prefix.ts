@@ -5,7 +5,7 @@ import {
   ipFamily,
   parseCidr,
 } from '../model/network/ip.ts';
-import { isExample } from '../model/provenance/example-values.ts';
+import { isPlaceholderSubnet } from '../model/provenance/placeholders.ts';
 import { isRunningCluster } from '../model/provenance/running-cluster.ts';
 import type { Topology } from '../model/topology.ts';
 import { ASSUMED_PREFIX } from './virtual-ips.ts';
@@ -21,9 +21,9 @@ interface Vip {
  */
 export function statedPrefixLength(design: Topology, vip: Vip): number | undefined {
   const own = vip.prefixLength;
-  const lengths = design.network.hostSubnets.flatMap(({ cidr }) =>
-    cidrContains(cidr, vip.address) && !isExample(design, cidr)
-      ? (parseCidr(cidr)?.prefixLength ?? [])
+  const lengths = design.network.hostSubnets.flatMap((each) =>
+    cidrContains(each.cidr, vip.address) && !isPlaceholderSubnet(each)
+      ? (parseCidr(each.cidr)?.prefixLength ?? [])
       : [],
   );
   if (own !== undefined && own <= addressBits(ipFamily(vip.address))) lengths.push(own);

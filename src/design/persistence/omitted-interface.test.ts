@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { valuesToFill } from '../../bundle/draft/values-to-fill.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import type { Command } from '../commands/command.ts';
@@ -7,7 +8,6 @@ import { planConfirmValue } from '../commands/document/confirm-value.ts';
 import { indexTopology } from '../graph/topology-index.ts';
 import type { Topology } from '../model/topology.ts';
 import { holdersWithOpenInterface } from '../site/found-interface.ts';
-import { unfilledValuesOf } from '../site/open-values.ts';
 import { readDocument } from './read-document.ts';
 import { rewriteDocument } from './rewrite-document.ts';
 import { writeDocument } from './write-document.ts';
@@ -29,7 +29,7 @@ function read(text: string): Topology {
 }
 
 const openValues = (text: string) =>
-  unfilledValuesOf(indexTopology(read(text))).filter(({ what }) => what === 'interface');
+  valuesToFill(indexTopology(read(text)), 'configs').filter(({ what }) => what === 'interface');
 const toFill = (text: string) => openValues(text).map(({ element }) => element);
 
 const edited = (text: string, ...commands: Command[]): string =>

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { nextSketchStep } from '../../design/commands/layers/sketch-steps.ts';
 import { elementsToTsv } from '../../design/commands/table/write-rows.ts';
-import { withoutExampleAddresses } from '../../design/model/provenance/example-values.ts';
+import { withoutPlaceholderAddresses } from '../../design/model/provenance/placeholder-network.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
@@ -110,7 +110,7 @@ it.each(templates.filter(({ build }) => build().etcdClusters.length > 0))(
     const design = build();
     const ids = [...design.hosts, ...design.endpoints].map(({ id }) => id);
     const pasted = designFromPastedHosts(elementsToTsv(indexTopology(design), ids));
-    expect(hostsAsLines(pasted)).toEqual(hostsAsLines(withoutExampleAddresses(design)));
+    expect(hostsAsLines(pasted)).toEqual(hostsAsLines(withoutPlaceholderAddresses(design)));
     expect(pasted.endpoints.map(({ kind }) => kind)).toEqual(
       design.endpoints.map(({ kind }) => kind),
     );

@@ -7,12 +7,13 @@ import { importedDesign } from '../../testing/imports/host-files.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { compareHosts } from './compare-hosts.ts';
 import { expectedInstalledFiles } from './designed-files.ts';
+import { listedPlaceholders, withOnlyPlaceholders } from '../../testing/designs/placeholders.ts';
 
 describe.each([
   ['keepalived', topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build()],
   ['kube-vip', topology().stacked(3).kubeVip('10.0.0.100').build()],
 ])('an interface that install.sh finds for %s', (_, named) => {
-  const design = { ...named, checks: { ...named.checks, examples: ['eth0'] } };
+  const design = withOnlyPlaceholders(named, ['eth0']);
   const { files } = expectedInstalledFiles(design);
   const installed = files.map((file) => ({
     ...file,
@@ -37,7 +38,7 @@ describe.each([
   });
 
   it('is imported from the hosts, but not from the bundle', async () => {
-    expect((await importedDesign(files))?.checks.examples).toEqual(['eth0']);
+    expect(listedPlaceholders((await importedDesign(files))!)).toEqual(['eth0']);
     const running = await importedDesign(installed);
     expect(running?.hosts.map((host) => host.interface)).toContain('ens7');
   });

@@ -1,14 +1,11 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import {
-  networkValuesOf,
-  withExampleValues,
-} from '../../design/model/provenance/example-values.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { designFromPastedHosts } from '../../testing/edits/pasted-rows.ts';
 import { pictureBoundingBoxes } from '../../testing/outputs/picture-shapes.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { drawPicture } from './draw-picture.ts';
+import { networkValuesOf, withOnlyPlaceholders } from '../../testing/designs/placeholders.ts';
 
 const textsOf = (design: Topology): string[] =>
   pictureBoundingBoxes(
@@ -24,7 +21,7 @@ it('prints every real address, and no example', () => {
     const real = all.filter((_, at) => (choice >> at) % 2 === 1);
     const examples = all.filter((each) => !real.includes(each));
     const texts = new Set(
-      textsOf(withExampleValues(design, examples)).map((each) => each.split(':')[0]),
+      textsOf(withOnlyPlaceholders(design, examples)).map((each) => each.split(':')[0]),
     );
     expect(all.filter((each) => texts.has(each))).toEqual(real);
   }

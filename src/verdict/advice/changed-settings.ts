@@ -4,7 +4,7 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { isDevice } from '../../design/model/load-balancing/devices.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { properties, type PropertyOwner } from '../../design/model/properties/registry.ts';
-import { isExample } from '../../design/model/provenance/example-values.ts';
+import { isPlaceholder } from '../../design/model/provenance/placeholders.ts';
 import type { z } from '../../design/model/schema/z.ts';
 import type { Fields } from '../../design/model/utils/is-record.ts';
 import { sameValue } from '../../design/model/utils/same-value.ts';
@@ -17,7 +17,7 @@ const texts = localizedTexts({
 
 /** The properties that only say how the parts are connected, or where a value came from. */
 const structuralProperties =
-  'name host members devices faults waivers examples unknown leftOut imported'.split(' ');
+  'name host members devices faults waivers placeholders unknown leftOut imported'.split(' ');
 
 /**
  * Words the settings that change, and those that leave with a load balancer or an endpoint. It
@@ -43,9 +43,13 @@ export function changedSettingsOf(
       const isUnset =
         from === undefined ||
         sameValue(from, usual[field] ?? shape[field]?.safeParse(undefined).data) ||
-        (typeof from === 'string' && isExample(was, from));
+        (typeof from === 'string' && isPlaceholder(old, from));
       if (isUnset && (list === 'drops' || field === 'address')) continue;
-      for (const told of describer.describeProperty(owner, { field, before: from, after: to })) {
+      for (const told of describer.describeProperty(
+        owner,
+        { field, before: from, after: to },
+        String(old['id']),
+      )) {
         const label = told.field ?? field;
         const name = String(old['name']);
         const text = message(list === 'drops' ? texts.dropped : texts.changed, {

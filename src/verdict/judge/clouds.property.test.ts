@@ -4,9 +4,11 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { cloudProviders, type Cloud } from '../../design/model/network/providers.ts';
 import { cloudThreeZones } from '../../design/model/templates/cloud-3-zones.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { withOneRegion } from '../../testing/designs/one-region.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { judge } from './judge.ts';
+import { markPlaceholders } from '../../testing/designs/placeholders.ts';
 
 /** Three zones of one region, and one of another. */
 const zoneNames = {
@@ -25,9 +27,14 @@ const zonesOf = ({ failureDomains }: Topology) =>
 function designIn(environment: Cloud, running: boolean): Topology {
   const patch = { environment };
   const design = structuredClone(
-    runCommands(cloudThreeZones.build(), { type: 'update-settings', part: 'cluster', patch }),
+    runCommands(withOneRegion(cloudThreeZones.build()), {
+      type: 'update-settings',
+      part: 'cluster',
+      patch,
+    }),
   );
-  Object.assign(design.checks, { examples: [], running });
+  markPlaceholders(design, []);
+  design.checks.running = running;
   Object.assign(design.endpoints[0]!, { zones: zonesOf(design).map(({ id }) => id) });
   return design;
 }
@@ -78,7 +85,7 @@ it('is amber exactly for the addresses that a user typed and the cloud reserves'
     fc.property(namedCloud, octet, fc.boolean(), (cloud, last, isSuggested) => {
       const design = designIn(cloud, false);
       design.hosts[0]!.addresses = [`10.0.1.${last}`];
-      design.checks.examples = isSuggested ? [`10.0.1.${last}`] : [];
+      markPlaceholders(design, isSuggested ? [`10.0.1.${last}`] : []);
       const isRefused = !isSuggested && reserved[cloud].includes(last);
       expect(colourOf(design)).toBe(isRefused ? 'amber' : 'green');
     }),

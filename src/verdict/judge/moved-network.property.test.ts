@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import { networksInUse, planNetworkMove } from '../../design/commands/elements/move-network.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { cidrContains } from '../../design/model/network/ip.ts';
-import { withExampleValues } from '../../design/model/provenance/example-values.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { arbitraryDesign } from '../../testing/generators/arbitrary-design.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
 import { problemsOf } from '../diagnostics/run.ts';
 import { judge } from './judge.ts';
+import { withOnlyPlaceholders } from '../../testing/designs/placeholders.ts';
 
 const outlineOf = (index: TopologyIndex) => {
   const { colour, state, fatal } = judge(index);
@@ -18,7 +18,7 @@ const outlineOf = (index: TopologyIndex) => {
 // A template's examples count as entered, because moving an example network ends its premise.
 const designs = fc.oneof(
   arbitraryDesign,
-  fc.constantFrom(...templates).map((each) => withExampleValues(each.build(), [])),
+  fc.constantFrom(...templates).map((each) => withOnlyPlaceholders(each.build(), [])),
 );
 
 it('keeps the verdict and the problems when a network moves, and leaves no host behind', async () => {

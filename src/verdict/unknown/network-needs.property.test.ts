@@ -157,7 +157,6 @@ it('asks about the links of a zone that the user adds to a template', () => {
     type: 'add-failure-domain',
     kind: 'zone',
     name: 'ham',
-    parent: 'region-1',
   });
   const failureDomain = design.failureDomains.at(-1)!.id;
   const moved = runCommands(design, { type: 'move-host', host: 'host-master-1', failureDomain });

@@ -1,7 +1,6 @@
 /** A template specifies one VLAN across its zones. Only addresses that contradict it raise a question. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { planKeepExamples } from '../../design/commands/document/confirm-value.ts';
 import { addressGroups, fillAddresses } from '../../design/commands/elements/fill-addresses.ts';
 import { planNetworkMove } from '../../design/commands/elements/move-network.ts';
 import { addressCellCommand } from '../../design/commands/series/typed-address.ts';
@@ -18,6 +17,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
 import { typeAddress } from '../../testing/designs/sketch.ts';
 import { judge } from '../judge/judge.ts';
+import { withOnlyPlaceholders } from '../../testing/designs/placeholders.ts';
 
 const colourOf = (design: Topology) => judge(indexTopology(design)).colour;
 
@@ -105,7 +105,7 @@ it('asks about the VIP if a typed address contradicts the VLAN', () => {
 
 it('stays green if all hosts are in one network, however that was entered', async () => {
   const template = templateById('stacked-3-zones')!.build();
-  const kept = runCommands(template, planKeepExamples(template, new Set(template.checks.examples)));
+  const kept = withOnlyPlaceholders(template, []);
   await fc.assert(
     fc.property(anyFilledTemplate(false), (design) => {
       expect(colourOf(design)).toBe('green');

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { runCommands } from '../../../testing/edits/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
-import { networkValuesOf, withExampleValues } from '../../model/provenance/example-values.ts';
 import { renderMessage } from '../../model/message.ts';
 import { templateById } from '../../model/templates/registry.ts';
 import type { Topology } from '../../model/topology.ts';
@@ -10,6 +9,11 @@ import { unfilledValuesOf } from '../../site/open-values.ts';
 import { addressRows } from '../series/follow-addresses.ts';
 import { tryPlan } from '../definition.ts';
 import { addressGroups, fillAddresses } from './fill-addresses.ts';
+import {
+  listedPlaceholders,
+  networkValuesOf,
+  withOnlyPlaceholders,
+} from '../../../testing/designs/placeholders.ts';
 
 const designWithoutAddresses = (zones = 0): Topology =>
   topology()
@@ -80,7 +84,9 @@ it.each([
 it('replaces the example subnet of a template with one that is not stretched', () => {
   const after = filledDesign(templateById('stacked-3-zones')!.build(), '172.16.4.0/22');
   expect(after.network.hostSubnets).toEqual([{ cidr: '172.16.4.0/22', stretched: false }]);
-  expect(after.checks.examples).toEqual(['eth0']);
+  expect(listedPlaceholders(after).filter((each) => networkValuesOf(after).has(each))).toEqual([
+    'eth0',
+  ]);
 });
 
 it('gives each zone its network, and the VIP that of its first holder', () => {
@@ -114,7 +120,7 @@ it('leaves the example of the other family an example in a dual-stack cluster', 
     .cluster({ serviceSubnets: ['10.96.0.0/16', 'fd00:96::/112'] })
     .build();
   design.hosts[0]!.addresses = ['10.0.0.11', 'fd00::11'];
-  const half = filledDesign(withExampleValues(design, networkValuesOf(design)), '10.1.0.0/24');
+  const half = filledDesign(withOnlyPlaceholders(design, networkValuesOf(design)), '10.1.0.0/24');
   expect(unfilledAddresses(half)).toEqual(['fd00::11']);
   expect(filledDesign(half, 'fd00:1::/64').hosts[0]?.addresses).toEqual(['10.1.0.10', 'fd00:1::a']);
 });

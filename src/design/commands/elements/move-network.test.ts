@@ -19,16 +19,19 @@ it('moves hosts, VIP, endpoint and subnet together, and leaves other machines', 
   const design = cluster()
     .cluster({ endpoint: '10.0.0.100' })
     .oneSegment()
-    .with(({ network, checks }) => {
+    .with(({ network, hosts }) => {
       network.dnsServers = ['10.0.0.2'];
-      checks.examples = ['10.0.0.12', 'eth0'];
+      hosts[1]!.placeholders = ['10.0.0.12', 'eth0'];
     });
   expect(moved(design, '10.77.4.0/22')).toMatchObject({
-    hosts: [{ addresses: ['10.77.4.11'] }, { addresses: ['10.77.4.12'] }, {}],
+    hosts: [
+      { addresses: ['10.77.4.11'] },
+      { addresses: ['10.77.4.12'], placeholders: ['10.77.4.12', 'eth0'] },
+      {},
+    ],
     endpoints: [{ address: '10.77.4.100', prefixLength: 22 }],
     cluster: { endpoint: '10.77.4.100' },
     network: { hostSubnets: [{ cidr: '10.77.4.0/22', stretched: true }], dnsServers: ['10.0.0.2'] },
-    checks: { examples: ['10.77.4.12', 'eth0'] },
   });
 });
 

@@ -29,7 +29,7 @@ export function moveApiAddressToVip(draft: DesignDraft, before: TopologyIndex): 
   const patch = {
     addresses: host.addresses.flatMap((each) => (isClientAddress(each) ? free : each)),
   };
-  draft.run({ type: 'update-element', collection: 'hosts', id: host.id, patch, example: true });
+  draft.run({ type: 'update-element', collection: 'hosts', id: host.id, patch, placeholder: true });
 }
 
 const hasOtherRole = (index: TopologyIndex, host: string): boolean =>

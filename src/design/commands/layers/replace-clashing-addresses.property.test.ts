@@ -4,12 +4,12 @@ import { countCases } from '../../../testing/generators/count-cases.ts';
 import { withAddressesByName } from '../../../testing/plans/planned.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
-import { isExample } from '../../model/provenance/example-values.ts';
 import { hasAddress } from '../../model/schema/endpoint-traits.ts';
 import { endpointKinds } from '../../model/topology.ts';
 import { DesignDraft } from '../draft.ts';
 import { offerFamilies } from '../offers/registry.ts';
 import { ensureEndpointOfKind, frontKinds, switchLoadBalancing } from './front.ts';
+import { isPlaceholderIn } from '../../../testing/designs/placeholders.ts';
 
 /** Designs whose API address is one of the first that Quorate would propose for a new host. */
 const designs = fc
@@ -72,7 +72,7 @@ it('proposes no address that has another owner before or after the edit', async 
               .flatMap(addressesOfEndpoints)
               .filter((each) => [...hostAddresses(before), ...hosts].includes(each)),
             twice: hosts.length - new Set(hosts).size,
-            unmarked: added.filter((each) => !isExample(now.topology, each)),
+            unmarked: added.filter((each) => !isPlaceholderIn(now.topology, each)),
           }).toEqual({ id, shared: [], twice: 0, unmarked: [] });
         }
       }

@@ -3,22 +3,18 @@ import { subnetOf } from '../../graph/virtual-ips.ts';
 import type { DesignDraft } from '../draft.ts';
 import { endpointAddresses } from '../parts/free-addresses.ts';
 import { firstFreeAddress } from '../parts/proposed-addresses.ts';
+import { isPlaceholder } from '../../model/provenance/placeholders.ts';
 
 /**
- * Replaces each proposed address of a new host that clashes with an endpoint's address from before
+ * Replaces each placeholder address of a new host that clashes with an endpoint's address from before
  * or after the edit. Call it last, because an endpoint's address can look free during the edit.
- *
- * @param isProposed whether Quorate chose an address. By default, true for all.
  */
-export function replaceClashingAddresses(
-  draft: DesignDraft,
-  before: TopologyIndex,
-  isProposed: (host: string, address: string) => boolean = () => true,
-): void {
+export function replaceClashingAddresses(draft: DesignDraft, before: TopologyIndex): void {
   const reserved = [before, draft.index].flatMap(({ topology }) => endpointAddresses(topology));
-  for (const { id, addresses } of draft.index.topology.hosts) {
+  for (const host of draft.index.topology.hosts) {
+    const { id, addresses } = host;
     const isClashing = (address: string): boolean =>
-      reserved.includes(address) && isProposed(id, address);
+      reserved.includes(address) && isPlaceholder(host, address);
     if (before.hosts.has(id) || !addresses.some(isClashing)) continue;
     const { index } = draft;
     const free = addresses.flatMap((address) =>
@@ -27,6 +23,6 @@ export function replaceClashingAddresses(
         : address,
     );
     const patch = { addresses: free };
-    draft.run({ type: 'update-element', collection: 'hosts', id, patch, example: true });
+    draft.run({ type: 'update-element', collection: 'hosts', id, patch, placeholder: true });
   }
 }

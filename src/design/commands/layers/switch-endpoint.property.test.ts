@@ -4,7 +4,6 @@ import { explainScenario } from '../../../verdict/analysis/scenario/explain-scen
 import { endpointTargetOf } from '../../graph/endpoint-target.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { isCloud } from '../../model/network/environment.ts';
-import { isExample, networkValuesOf } from '../../model/provenance/example-values.ts';
 import { ipFamily } from '../../model/network/ip.ts';
 import { parseTopology } from '../../model/parsing/parse-topology.ts';
 import { templates } from '../../model/templates/registry.ts';
@@ -13,6 +12,7 @@ import { applyCommand } from '../apply.ts';
 import type { Command } from '../command.ts';
 import { countCases } from '../../../testing/generators/count-cases.ts';
 import { switchEndpoint } from './switch-endpoint.ts';
+import { isPlaceholderIn, networkValuesOf } from '../../../testing/designs/placeholders.ts';
 
 function applyOrThrow(design: Topology, command: Command | undefined): Topology {
   const result = command && applyCommand(design, command);
@@ -65,10 +65,12 @@ it('leads from any kind to any kind: the API works, and no address is made up un
           expect(endpointTargetOf(index)).toBe(design.endpoints[0]);
           expect(parseTopology(design).ok).toBe(true);
           const stated = [...networkValuesOf(design)].filter(
-            (each) => ipFamily(each) !== undefined && !isExample(design, each),
+            (each) => ipFamily(each) !== undefined && !isPlaceholderIn(design, each),
           );
           expect(
-            stated.filter((each) => !networkValuesOf(start).has(each) || isExample(start, each)),
+            stated.filter(
+              (each) => !networkValuesOf(start).has(each) || isPlaceholderIn(start, each),
+            ),
           ).toEqual([]);
           if (index.controlPlanes.length === 0) continue;
           reached(kinds);

@@ -9,6 +9,7 @@ import { planAddSimilarHost } from '../layers/count-layer.ts';
 import { planEtcdPlacement } from '../layers/etcd-placement.ts';
 import type { LayerChangeId } from './layer-change-ids.ts';
 import { layerChanges, type LayerChange } from './layer-changes.ts';
+import { withOneRegion } from '../../../testing/designs/one-region.ts';
 
 function buildTemplate(id: string): Topology {
   const found = templateById(id);
@@ -64,7 +65,9 @@ describe('changes of topology', () => {
       'Use a cloud load balancer',
     ]);
     expect(labels(layerChangesOf(design, ['zone-b']))).toEqual(['Add 2 zones like zone-b']);
-    expect(labels(layerChangesOf(design, ['region-1']))).toEqual(['Add 2 zones like zone-c']);
+    expect(labels(layerChangesOf(withOneRegion(design), ['region-1']))).toEqual([
+      'Add 2 zones like zone-c',
+    ]);
     expect(layerChangesOf(design, ['worker-1'])).toEqual([]);
   });
 });
@@ -202,7 +205,7 @@ describe('load balancers', () => {
 
 describe('zones', () => {
   it('are added with everything in them', () => {
-    const five = applyChanges(buildTemplate('stacked-3-zones'), 'zone-like');
+    const five = applyChanges(withOneRegion(buildTemplate('stacked-3-zones')), 'zone-like');
     expect(describeHosts(five, /[45]$/)).toEqual([
       'zone-d/master-4 10.0.0.24: master-4 etcd-4',
       'zone-d/worker-4 10.0.0.44: worker-4',

@@ -8,7 +8,6 @@ import {
   typeName,
 } from '../../../testing/designs/sketch.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
-import { isExample } from '../../model/provenance/example-values.ts';
 import { renderMessage } from '../../model/message.ts';
 import { templateById, templates } from '../../model/templates/registry.ts';
 import type { FailureDomainKind, Host, Topology } from '../../model/topology.ts';
@@ -21,6 +20,7 @@ import {
   realNetworksOf,
   suggestedAddressRows,
 } from './typed-network.ts';
+import { isPlaceholderIn } from '../../../testing/designs/placeholders.ts';
 
 const threeOf = (kind: FailureDomainKind): Topology => neutralSketch(kind, ['a', 'b', 'c']);
 const template = (): Topology => templateById('stacked-3-zones')!.build();
@@ -142,7 +142,7 @@ describe('a typed network', () => {
       design = withNetwork(design, `172.18.${at}.0/24`);
     const addresses = design.hosts.map((host) => host.addresses.join());
     expect(
-      addresses.filter((each) => !each.startsWith('172.18.') || !isExample(design, each)),
+      addresses.filter((each) => !each.startsWith('172.18.') || !isPlaceholderIn(design, each)),
     ).toEqual([]);
     expect(new Set(addresses).size).toBe(addresses.length);
     expect(groupsWithoutNetwork(indexTopology(design))).toEqual([]);
@@ -202,7 +202,7 @@ it('leaves the suggestions of other roles when a role gets a further address', (
     collection: 'hosts',
     id,
     patch,
-    example: true,
+    placeholder: true,
   });
   expect(typed(suggested, '3=10.50.9.42').hosts[0]!.addresses).toEqual(['10.50.9.5']);
 });

@@ -1,7 +1,8 @@
 import { indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
 import { networkSiteOf, subnetOf, vipHostsOf, virtualIps } from '../../graph/virtual-ips.ts';
 import { mainComponentKind } from '../../layout/layers.ts';
-import { isExample, withoutExampleAddresses } from '../../model/provenance/example-values.ts';
+import { confirmedAddressesOf } from '../../model/provenance/placeholders.ts';
+import { withoutPlaceholderAddresses } from '../../model/provenance/placeholder-network.ts';
 import {
   canonicalIp,
   cidrContains,
@@ -11,8 +12,7 @@ import {
   type IpFamily,
 } from '../../model/network/ip.ts';
 import { hasZonalSubnets } from '../../model/network/environment.ts';
-import { hasHolders } from '../../model/schema/endpoint-traits.ts';
-import type { Host, Topology } from '../../model/topology.ts';
+import type { Endpoint, Host, Topology } from '../../model/topology.ts';
 import { groupBy } from '../../model/utils/group-by.ts';
 import { isDualStack } from '../elements/fill-addresses.ts';
 import { takenAddresses } from '../parts/free-addresses.ts';
@@ -31,24 +31,25 @@ export interface AddressRow {
   /** The host itself, or the first holder of the VIP. */
   readonly host: Host | undefined;
   readonly addresses: readonly string[];
-  /** The addresses that are no examples. */
+  /** The addresses that are not placeholders. */
   readonly real: readonly string[];
 }
 
 export type SuggestedAddresses = Map<string, readonly string[]>;
 
 /** The VIPs and hosts, in the order of the table. */
-export function addressRows(
-  index: TopologyIndex,
-  isReal = (_id: string, address: string): boolean => !isExample(index.topology, address),
-): AddressRow[] {
-  const rowOf = (id: string, host: Host | undefined, all: readonly string[]): AddressRow => {
+export function addressRows(index: TopologyIndex): AddressRow[] {
+  const rowOf = (
+    owner: Host | Endpoint,
+    host: Host | undefined,
+    all: readonly string[],
+  ): AddressRow => {
     const addresses = all.filter((each) => each.trim() !== '');
-    return { id, host, addresses, real: addresses.filter((each) => isReal(id, each)) };
+    return { id: owner.id, host, addresses, real: confirmedAddressesOf(owner) };
   };
   return [
-    ...virtualIps(index).map((vip) => rowOf(vip.id, vipHostsOf(index, vip)[0], [vip.address])),
-    ...hostsByLayer(index).map((host) => rowOf(host.id, host, host.addresses)),
+    ...virtualIps(index).map((vip) => rowOf(vip, vipHostsOf(index, vip)[0], [vip.address])),
+    ...hostsByLayer(index).map((host) => rowOf(host, host, host.addresses)),
   ];
 }
 
@@ -58,18 +59,6 @@ const inFamily = (addresses: readonly string[], family: IpFamily): string | unde
 /** Whether the cell of `row` is blue or empty, and has no real address of `family`. */
 const lacksFamily = ({ addresses, real }: AddressRow, family: IpFamily): boolean =>
   real.length === 0 || (real.length < addresses.length && inFamily(real, family) === undefined);
-
-/** The design with only the real addresses of `rows`, and without example subnets. */
-function withRealAddresses(topology: Topology, rows: readonly AddressRow[]): Topology {
-  const real = new Map(rows.map((row) => [row.id, [...row.real]]));
-  return {
-    ...withoutExampleAddresses(topology),
-    hosts: topology.hosts.map((host) => ({ ...host, addresses: real.get(host.id) ?? [] })),
-    endpoints: topology.endpoints.map((each) =>
-      hasHolders(each) ? { ...each, address: real.get(each.id)?.[0] ?? '' } : each,
-    ),
-  };
-}
 
 /**
  * Returns all addresses of each row that changes.
@@ -147,15 +136,15 @@ export function suggestAddresses(
 /**
  * After the user has typed the addresses of the row `typed`, gives each blue or empty row one in the
  * network of the most similar real row. Without `typed`, that is done for all families in use.
- * @param before the design before that edit, in which the typed address may be another row's example
+ * @param before the design before that edit
  */
 export function followingAddresses(
   index: TopologyIndex,
   before: Topology,
   typed?: string,
 ): SuggestedAddresses {
-  const rows = addressRows(index, (id, address) => id === typed || !isExample(before, address));
-  const facts = indexTopology(withRealAddresses(index.topology, rows));
+  const rows = addressRows(index);
+  const facts = indexTopology(withoutPlaceholderAddresses(index.topology));
   const networkAt = (addresses: readonly string[] | undefined, family: IpFamily) =>
     subnetOf(facts, inFamily(addresses ?? [], family) ?? '');
   const realNetworks = new Set(

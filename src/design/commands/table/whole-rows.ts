@@ -213,14 +213,17 @@ function withNumberedNames(table: Table): Table {
     if (!endsWithDigit(word) && own !== '' && !before.includes(own))
       addresses.set(word, [...before, own]);
   }
+  const inventedNames: string[] = [];
   const rows = table.rows.map((row) => {
     const all = addresses.get(row[name] ?? '') ?? [];
     const at = all.indexOf(row[address] ?? '');
     if (all.length < 2 || at < 0) return row;
     const kind = componentKinds.find((each) => knownRolesIn(row[name]).includes(each));
-    return kind === undefined ? row : row.with(name, `${componentPrefixes[kind]}-${at + 1}`);
+    if (kind === undefined) return row;
+    inventedNames.push(`${componentPrefixes[kind]}-${at + 1}`);
+    return row.with(name, inventedNames.at(-1)!);
   });
-  return { ...table, rows };
+  return { ...table, rows, inventedNames };
 }
 
 /** Expands a row with `10.0.0.11-13` or `10.0.0.11 ~ 10.0.0.13` into one row per address. */
@@ -229,6 +232,7 @@ function withRangesExpanded(table: Table): Table {
     table.fields.indexOf(field),
   );
   const taken = new Set(table.rows.map((row) => row[name] ?? ''));
+  const given = taken.size;
   const rows = table.rows.flatMap((row) => {
     const addresses = addressesOfRange((row[address] ?? '').normalize('NFKC'));
     if (addresses.length === 0) {
@@ -249,7 +253,11 @@ function withRangesExpanded(table: Table): Table {
       ),
     );
   });
-  return { ...table, rows };
+  return {
+    ...table,
+    rows,
+    inventedNames: [...(table.inventedNames ?? []), ...[...taken].slice(given)],
+  };
 }
 
 function addressesOfRange(cell: string): string[] {

@@ -1,5 +1,5 @@
 import { virtualIps, vipHostsOf } from '../../graph/virtual-ips.ts';
-import { isExample } from '../../model/provenance/example-values.ts';
+import { confirmedAddressesOf, isPlaceholder } from '../../model/provenance/placeholders.ts';
 import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
 import { hasAddress, isOutsideBalancer } from '../../model/schema/endpoint-traits.ts';
 import type { Host, ComponentKind } from '../../model/topology.ts';
@@ -29,9 +29,6 @@ function tableRowOfElement(
   id: string,
   holders: ReadonlySet<Host>,
 ): Row | undefined {
-  // Omits example values, because a spreadsheet could not mark them as examples.
-  const joinNonExamples = (values: readonly string[]): string =>
-    values.filter((each) => !isExample(index.topology, each)).join(', ');
   const domain = index.domains.get(id);
   // A row with the role “storage” would be read as a host.
   if (domain !== undefined && isLocation(domain)) {
@@ -42,7 +39,7 @@ function tableRowOfElement(
     return {
       name: endpoint.name,
       role: endpoint.kind,
-      ...(hasAddress(endpoint) && { address: joinNonExamples([endpoint.address]) }),
+      ...(hasAddress(endpoint) && { address: confirmedAddressesOf(endpoint).join() }),
       ...(isOutsideBalancer(endpoint) && { port: String(endpoint.port) }),
     };
   }
@@ -52,9 +49,12 @@ function tableRowOfElement(
   // An empty cell below a storage could be a merged one.
   const storage =
     index.domains.get(host.storage ?? '')?.name ?? (index.hostsOn.size > 0 ? 'local' : undefined);
+  // Omits placeholders, because a spreadsheet could not mark them.
   const at: Row = {
-    address: joinNonExamples(host.addresses),
-    ...(holders.has(host) && { interface: joinNonExamples([host.interface]) }),
+    address: confirmedAddressesOf(host).join(', '),
+    ...(holders.has(host) && {
+      interface: isPlaceholder(host, host.interface) ? '' : host.interface,
+    }),
     ...locationCells(index, host.failureDomain),
     ...(storage !== undefined && { storage }),
   };

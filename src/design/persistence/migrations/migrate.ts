@@ -8,6 +8,7 @@ import { withRunningStated } from './v1/running.ts';
 import { withStorageElements } from './v1/storage-elements.ts';
 import { withPrivateCells } from './v1/unused-cells.ts';
 import { withNetworkNeedsOnZones } from './v2/network-needs.ts';
+import { withImpliedInterfaces, withPlaceholdersOnElements } from './v2/placeholders.ts';
 
 /**
  * A step takes a document that the schema has not checked yet, and leaves values of a wrong type for
@@ -30,7 +31,7 @@ const migrations: readonly (readonly [format: string, steps: readonly Step[]])[]
       withPrivateCells,
     ],
   ],
-  ['quorate/v2', [withNetworkNeedsOnZones]],
+  ['quorate/v2', [withNetworkNeedsOnZones, withPlaceholdersOnElements, withImpliedInterfaces]],
 ];
 
 /** The values of `apiVersion` that {@link migrateDocument} converts, oldest first. */

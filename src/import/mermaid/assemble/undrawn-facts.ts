@@ -29,7 +29,7 @@ export function withUndrawnFacts(
   const invented = recognised.assumed
     .filter(({ kind }) => !endpointKindHas(kind, 'holders'))
     .map((part) => ({ fact: 'invented', element: ids.get(part) ?? '' }) as const);
-  return recordUnknownFacts(topology, unknown, { ofElements: [...vips, ...invented] });
+  return recordUnknownFacts(topology, unknown, [...vips, ...invented]);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { isExampleName } from '../../../design/model/provenance/example-values.ts';
+import { isExampleName } from '../../../design/model/provenance/placeholders.ts';
 
 /** Matches addresses, names and interfaces. A colon is part of a match only in an IPv6 address. */
 const words = /[\da-f]{0,4}(?::[\da-f]{0,4}){2,7}|[\w-]+(?:\.[\w-]+)*/gi;

@@ -13,7 +13,7 @@ import { familiesWithFixes } from '../../../verdict/advice/diagnostic-fixes.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { paletteItems } from '../../store/place-item.ts';
 import { planPaletteDrop } from '../../store/plan-palette-drop.ts';
-import { isExample } from '../../../design/model/provenance/example-values.ts';
+import { isPlaceholderIn } from '../../../testing/designs/placeholders.ts';
 
 /**
  * Designs without example addresses. One VIP has the address of a host, so that a fix changes it.
@@ -87,9 +87,9 @@ it('marks each address that an edit makes up', async () => {
         });
         const before = design;
         for (const after of results) {
-          const unmarked = addressesIn(after).filter((address) => !isExample(after, address));
+          const unmarked = addressesIn(after).filter((address) => !isPlaceholderIn(after, address));
           const stated = addressesIn(before).filter(
-            (address) => real.has(address) && !isExample(before, address),
+            (address) => real.has(address) && !isPlaceholderIn(before, address),
           );
           expect({
             way,

@@ -8,7 +8,7 @@ import {
   type ReactNode,
   type RefObject,
 } from 'react';
-import { isExampleName } from '../../../design/model/provenance/example-values.ts';
+import { isExampleName } from '../../../design/model/provenance/placeholders.ts';
 import { useActions } from '../../platform/react/actions.tsx';
 import { cellKey } from '../../store/hosts-cell.ts';
 import { kindIcons, kindTitle } from '../../platform/react/kind-icon.tsx';

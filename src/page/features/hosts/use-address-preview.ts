@@ -47,5 +47,5 @@ export function useAddressPreview(
 function markAsExamples(command: Command): Command {
   if (command.type === 'batch')
     return { ...command, commands: command.commands.map(markAsExamples) };
-  return command.type === 'update-element' ? { ...command, example: true } : command;
+  return command.type === 'update-element' ? { ...command, placeholder: true } : command;
 }

@@ -4,6 +4,7 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { templateById } from '../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { captionOf } from './caption.ts';
+import { markPlaceholders } from '../../../testing/designs/placeholders.ts';
 
 const template = (id: string): Topology => templateById(id)!.build();
 const caption = (design: Topology) => captionOf(indexTopology(design), { language: 'en' });
@@ -51,7 +52,7 @@ it('names the one master that outside clients know', () => {
 it('promises nothing that depends on an open question', () => {
   const design = template('stacked-3-zones');
   design.network.hostSubnets = [];
-  delete design.checks.examples;
+  markPlaceholders(design, []);
   design.hosts.find(({ name }) => name === 'lb-2')!.addresses = ['10.0.7.12'];
   expect(caption(design).verdict).toMatch(/, if zone-a and zone-b share a VLAN\.$/);
   expect(caption(design).verdictColour).toBe('amber');

@@ -69,9 +69,10 @@ it.each(['eu', 'zone-a', 'r1'])('shows the stated subnet of %s with the addresse
       .zones(2, 'eu')
       .domain('rack', 'r1', 'zone-a')
       .stacked(3, { in: ['r1', 'zone-b'] })
-      .with(({ network, checks }) => {
-        network.hostSubnets = [{ cidr, failureDomain: place, stretched: false }];
-        checks.examples = examples;
+      .with(({ network }) => {
+        network.hostSubnets = [
+          { cidr, failureDomain: place, stretched: false, placeholders: examples },
+        ];
       });
   expect(pictureTextOf(design())).toContain(`${place} ${cidr}`);
   expect(writeDrawio(pictureJobOf(design()))).toContain(cidr);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { isExample } from '../../../design/model/provenance/example-values.ts';
 import { setAddress, SwitchingUser, withNginx } from '../../../testing/edits/switching-user.ts';
 import { topology } from '../../../testing/topology-builder.ts';
+import { isPlaceholderIn, listedPlaceholders } from '../../../testing/designs/placeholders.ts';
 
 it('only suggests a name and address for a host whose own were typed again', () => {
   const user = withNginx();
@@ -15,8 +15,8 @@ it('only suggests a name and address for a host whose own were typed again', () 
     'Suggests another name or address for lb-1,',
   );
   expect(user.host('edge')).toMatchObject({ id, addresses: [address] });
-  expect(isExample(user.design, address)).toBe(false);
-  expect(isExample(user.design, user.host('lb-1').addresses[0]!)).toBe(true);
+  expect(isPlaceholderIn(user.design, address)).toBe(false);
+  expect(isPlaceholderIn(user.design, user.host('lb-1').addresses[0]!)).toBe(true);
 });
 
 it('only suggests returning addresses in a network that all hosts have left', () => {
@@ -24,12 +24,12 @@ it('only suggests returning addresses in a network that all hosts have left', ()
   user.choose('placement', 'stacked');
   setAddress(user, 'master-1', '10.9.0.1');
   user.choose('placement', 'external');
-  expect(isExample(user.design, user.host('etcd-1').addresses[0]!)).toBe(false);
+  expect(isPlaceholderIn(user.design, user.host('etcd-1').addresses[0]!)).toBe(false);
   user.choose('placement', 'stacked');
   for (const [at, { name }] of user.design.hosts.entries())
     setAddress(user, name, `10.9.0.${at + 1}`);
   expect(user.choose('placement', 'external').join()).toContain('for etcd-1, etcd-2, etcd-3,');
-  expect(isExample(user.design, user.host('etcd-1').addresses[0]!)).toBe(true);
+  expect(isPlaceholderIn(user.design, user.host('etcd-1').addresses[0]!)).toBe(true);
 });
 
 it('suggests returning examples again in the network that was typed since', () => {
@@ -39,7 +39,10 @@ it('suggests returning examples again in the network that was typed since', () =
   for (const at of [1, 2, 3]) setAddress(user, `master-${at}`, `10.9.0.${at}`);
   expect(user.choose('placement', 'external').join()).toContain('Suggests another');
   const [address = ''] = user.design.hosts.at(-1)!.addresses;
-  expect([address.startsWith('10.9.0.'), isExample(user.design, address)]).toEqual([true, true]);
+  expect([address.startsWith('10.9.0.'), isPlaceholderIn(user.design, address)]).toEqual([
+    true,
+    true,
+  ]);
 });
 
 it('gives a returning host the location and note of its appliance', () => {
@@ -60,12 +63,12 @@ it('gives a returning host the location and note of its appliance', () => {
 it('keeps a returning suggestion a suggestion', () => {
   const user = new SwitchingUser(topology().stacked(3).kubeVip('10.0.0.100').build());
   user.choose('placement', 'external');
-  const { examples } = user.design.checks;
+  const examples = listedPlaceholders(user.design);
   user.choose('placement', 'stacked');
   setAddress(user, 'master-1', '10.0.0.201');
   user.choose('placement', 'external');
   expect(examples).not.toHaveLength(0);
-  expect(user.design.checks.examples).toEqual(examples);
+  expect(listedPlaceholders(user.design)).toEqual(examples);
 });
 
 it('gives a host another name if its earlier one names a zone that is gone', () => {

@@ -7,14 +7,10 @@ import { analyseExactly } from './analyse.ts';
 import { availabilityOf } from './availability.ts';
 import { downtimeNotes } from './downtime-notes.ts';
 import { importanceWithoutRegion } from './importance-without-region.ts';
+import { withOneRegion } from '../../../testing/designs/one-region.ts';
 
-const design = templateById('stacked-3-zones')!.build();
-const withoutRegion: Topology = {
-  ...design,
-  failureDomains: design.failureDomains
-    .filter(({ kind }) => kind !== 'region')
-    .map((zone) => ({ ...zone, parent: undefined })),
-};
+const withoutRegion = templateById('stacked-3-zones')!.build();
+const design = withOneRegion(withoutRegion);
 
 it('does not count a region that holds everything', () => {
   const around = availabilityOf(indexTopology(design))!;

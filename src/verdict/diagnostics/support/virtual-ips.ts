@@ -25,7 +25,7 @@ export function unusedVipAddressFix(
         collection: 'endpoints',
         id: endpoint.id,
         patch: { address },
-        example: true,
+        placeholder: true,
       },
     ],
   };

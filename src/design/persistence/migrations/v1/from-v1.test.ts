@@ -60,8 +60,8 @@ describe('a file of quorate/v1', () => {
     const hosts = [{ id: 'h', name: 'h', addresses: ['10.1.0.5'], interface: 'ens18' }];
     expect(migrated({ network, hosts, checks: {} }).network.hostSubnets).toEqual(kept);
     expect(migrated({ network, hosts, checks: { examples: ['10.1.0.5'] } })).toMatchObject({
-      network: { hostSubnets: [...kept, { cidr: '10.0.0.0/24' }] },
-      checks: { examples: ['10.1.0.5', '10.0.0.0/24'] },
+      network: { hostSubnets: [...kept, { cidr: '10.0.0.0/24', placeholders: ['10.0.0.0/24'] }] },
+      hosts: [{ placeholders: ['10.1.0.5'] }],
     });
   });
 

@@ -6,6 +6,7 @@ import { templates } from '../../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { drawnRects } from '../scene/drawn-ids.ts';
 import { nextShape, type Direction } from './walk.ts';
+import { withOneRegion } from '../../../../testing/designs/one-region.ts';
 
 const directions: readonly Direction[] = ['left', 'right', 'up', 'down'];
 
@@ -61,7 +62,7 @@ describe('the arrow keys', () => {
   it('enter a zone, pass it and leave it', () => {
     const build = templates.find(({ id }) => id === 'stacked-3-zones')?.build;
     if (build === undefined) throw new Error('no such starter');
-    const { named } = createWalker(build());
+    const { named } = createWalker(withOneRegion(build()));
     expect(named('region-1', 'down')).toBe('zone-a');
     expect(named('zone-a', 'right')).toBe('zone-b');
     expect(named('zone-b', 'left')).toBe('zone-a');

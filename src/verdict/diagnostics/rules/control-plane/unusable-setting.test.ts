@@ -104,7 +104,7 @@ ruleTester(rule, {
       }),
       diagnostics: [{ messageId: 'interface' }],
       fix: 'suggestion',
-      fixed: ({ checks }) => expect(checks.examples).toEqual(['eth0']),
+      fixed: ({ hosts }) => expect(hosts[3]!.placeholders).toEqual(['eth0']),
     },
   ],
 });

@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './old-subnet.ts';
+import { markPlaceholders } from '../../../../testing/designs/placeholders.ts';
 
 const cluster = () => topology().stacked(3).kubeVip('10.0.0.100');
 
@@ -26,7 +27,7 @@ ruleTester(rule, {
       name: 'an example subnet, which no file gets',
       topology: cluster()
         .oneSegment('10.9.0.0/24')
-        .with(({ checks }) => void (checks.examples = ['10.9.0.0/24'])),
+        .with((design) => markPlaceholders(design, ['10.9.0.0/24'])),
     },
   ],
   invalid: [

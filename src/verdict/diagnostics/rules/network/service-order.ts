@@ -48,11 +48,12 @@ export const rule = ruleOnDesign({
       suggestion: 'List the {family} address of these masters first',
       data: { family: family ?? '' },
       edit: (draft) => {
-        for (const { id, addresses } of mastersOfOtherFamily(index, family)) {
+        for (const { id, addresses, placeholders } of mastersOfOtherFamily(index, family)) {
           const own = addresses.find((address) => ipFamily(address) === family);
           if (own === undefined) return draft.refuse();
           const others = addresses.filter((address) => address !== own);
-          draft.patch('hosts', id, { addresses: [own, ...others] });
+          // The order changes, and no placeholder is confirmed.
+          draft.patch('hosts', id, { addresses: [own, ...others], placeholders });
         }
       },
     };

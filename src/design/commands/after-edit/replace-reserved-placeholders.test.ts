@@ -3,16 +3,17 @@ import { runCommands } from '../../../testing/edits/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import type { Topology } from '../../model/topology.ts';
 import type { Command } from '../command.ts';
+import { listedPlaceholders } from '../../../testing/designs/placeholders.ts';
 
 /** Three masters on Alibaba Cloud, which leaves .2 and .3 free. Only the last address is an example. */
 const design = (cidr: string, ...addresses: string[]): Topology =>
   topology()
     .cluster({ environment: 'alibaba' })
     .stacked(3)
-    .with(({ hosts, network, checks }) => {
+    .with(({ hosts, network }) => {
       for (const [at, host] of hosts.entries()) host.addresses = addresses.slice(at, at + 1);
       network.hostSubnets.push({ cidr, stretched: false });
-      checks.examples = addresses.slice(-1);
+      hosts[addresses.length - 1]!.placeholders = addresses.slice(-1);
     })
     .build();
 const toAzure: Command = {
@@ -25,7 +26,7 @@ const addressesOf = ({ hosts }: Topology) => hosts.flatMap(({ addresses }) => ad
 it('replaces a suggestion that the new cloud reserves, and leaves the typed addresses', () => {
   const after = runCommands(design('10.9.0.0/26', '10.9.0.2', '10.9.0.4', '10.9.0.3'), toAzure);
   expect(addressesOf(after)).toEqual(['10.9.0.2', '10.9.0.4', '10.9.0.5']);
-  expect(after.checks.examples).toEqual(['10.9.0.5']);
+  expect(listedPlaceholders(after)).toEqual(['10.9.0.5']);
 });
 
 it('withdraws the suggestion if the subnet has no free address', () => {

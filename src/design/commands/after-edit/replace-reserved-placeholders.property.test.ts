@@ -5,7 +5,6 @@ import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
 import { providerIn } from '../../model/network/environment.ts';
 import { cloudProviders } from '../../model/network/providers.ts';
-import { isExample } from '../../model/provenance/example-values.ts';
 import { templates } from '../../model/templates/registry.ts';
 import type { Topology } from '../../model/topology.ts';
 import { applyCommand } from '../apply.ts';
@@ -15,6 +14,7 @@ import { addressGroups, fillAddresses } from '../elements/fill-addresses.ts';
 import { networksInUse, planNetworkMove } from '../elements/move-network.ts';
 import { planTypedAddress } from '../series/typed-address.ts';
 import { planTypedNetwork } from '../series/typed-network.ts';
+import { isPlaceholderIn } from '../../../testing/designs/placeholders.ts';
 
 interface Edit {
   readonly plan: (index: TopologyIndex) => Command | undefined;
@@ -70,11 +70,11 @@ const nearEdges = fc
   .map(([octets, examples]) =>
     topology()
       .stacked(3)
-      .with(({ hosts, network, checks }) => {
+      .with(({ hosts, network }) => {
         const addresses = octets.map((octet) => `10.0.0.${octet}`);
         for (const [at, host] of hosts.entries()) host.addresses = [addresses[at]!];
         network.hostSubnets.push({ cidr: '10.0.0.0/24', stretched: false });
-        checks.examples = addresses.slice(0, examples);
+        for (const host of hosts.slice(0, examples)) host.placeholders = host.addresses;
       })
       .build(),
   );
@@ -111,11 +111,11 @@ it('leaves no reserved address that Quorate has suggested or just assigned', asy
         const after = (design = result.topology);
         const addresses = addressesOf(after);
         const chosen = addresses.filter(
-          (each) => isExample(after, each) || ![typed, ...addressesOf(before)].includes(each),
+          (each) => isPlaceholderIn(after, each) || ![typed, ...addressesOf(before)].includes(each),
         );
         count(JSON.stringify([after.cluster.environment, after.network.hostSubnets, chosen]));
         expect(chosen.filter((each) => isReserved(after, each))).toEqual([]);
-        const examples = addresses.filter((each) => isExample(after, each));
+        const examples = addresses.filter((each) => isPlaceholderIn(after, each));
         expect(examples).toEqual([...new Set(examples)]);
       }
     }),

@@ -8,16 +8,18 @@ import { usualGoal } from '../../../verdict/goal/goal.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { vipWithPrefix } from '../../graph/vip-prefix.ts';
 import { typeAddress } from '../../../testing/designs/sketch.ts';
-import { blankTopology } from '../../model/blank-topology.ts';
-import { templateById } from '../../model/templates/registry.ts';
-import type { Topology, ComponentKind } from '../../model/topology.ts';
+import { blankTopology } from '../blank-topology.ts';
+import { templateById, templates } from '../templates/registry.ts';
+import type { Topology, ComponentKind } from '../topology.ts';
 import { unfilledValuesOf, groupUnfilledValues } from '../../site/open-values.ts';
-import type { Command } from '../command.ts';
-import { DesignDraft } from '../draft.ts';
-import { pairLoadBalancers, switchLoadBalancing } from '../layers/front.ts';
-import { growLayer } from '../layers/grow.ts';
-import { planConfirmValue } from '../document/confirm-value.ts';
+import type { Command } from '../../commands/command.ts';
+import { DesignDraft } from '../../commands/draft.ts';
+import { pairLoadBalancers, switchLoadBalancing } from '../../commands/layers/front.ts';
+import { growLayer } from '../../commands/layers/grow.ts';
+import { planConfirmValue } from '../../commands/document/confirm-value.ts';
+import { isPlaceholder } from './placeholders.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
+import { listedPlaceholders, withOnlyPlaceholders } from '../../../testing/designs/placeholders.ts';
 
 const template = (): Topology => templateById('stacked-3-zones')!.build();
 const listOpenValues = (design: Topology): string[] =>
@@ -46,7 +48,7 @@ it('counts a row for each host and endpoint of a template, its name and its back
 it('asks for the interface only if another installer sets up kube-vip', () => {
   const interfaces = (installer: 'kubeadm' | 'kubespray'): string[] => {
     const design = topology().stacked(3).kubeVip('10.0.0.100').cluster({ installer }).build();
-    const marked = { ...design, checks: { ...design.checks, examples: ['eth0'] } };
+    const marked = withOnlyPlaceholders(design, ['eth0']);
     return listOpenValues(marked).filter((each) => each.startsWith('interface'));
   };
   expect(interfaces('kubeadm')).toEqual([]);
@@ -76,8 +78,8 @@ it('takes a value as stated when somebody enters it, even the same one', () => {
   expect(
     listOpenValues(edited).filter((each) => /^address (?:host-lb-1|vip-1)/.test(each)),
   ).toEqual([]);
-  expect(edited.checks.examples).not.toContain('10.0.0.10');
-  expect(edited.checks.examples).not.toContain('10.0.0.0/24');
+  expect(listedPlaceholders(edited)).not.toContain('10.0.0.10');
+  expect(listedPlaceholders(edited)).not.toContain('10.0.0.0/24');
 });
 
 it('gives the VIP no prefix length for an address typed inside the example subnet', () => {
@@ -110,6 +112,8 @@ it('marks each address that it takes from a real network', () => {
     '10.0.0.10',
     '10.0.0.16',
     '10.0.0.17',
+    'master-4',
+    'worker-1',
   ]);
 });
 
@@ -158,10 +162,12 @@ it('still sees that a VIP cannot move between the example subnets of two zones',
 
 it('can accept every value that has one to offer', () => {
   let design = template();
-  for (const value of unfilledValuesOf(indexTopology(design))) {
-    const command = planConfirmValue(design, value);
-    if (command !== undefined) design = runCommands(design, command);
-  }
+  // The names are asked for after the first address.
+  for (const _round of ['addresses', 'names'])
+    for (const value of unfilledValuesOf(indexTopology(design))) {
+      const command = planConfirmValue(design, value);
+      if (command !== undefined) design = runCommands(design, command);
+    }
   expect(listOpenValues(design).map((each) => each.split(' ')[0])).toEqual(['api-name', 'backup']);
 });
 
@@ -175,4 +181,42 @@ it('only suggests the interface that a new holder of the VIP takes from another 
   };
   expect(openInterfacesAfter('load-balancer')).toEqual([expect.stringMatching(/ ens224$/)]);
   expect(openInterfacesAfter('control-plane')).toEqual([]);
+});
+
+it('confirms no other host, if its address is typed by mistake and then corrected', () => {
+  const edited = runCommands(
+    template(),
+    patchCommand('hosts', 'host-master-1', { addresses: ['10.0.0.22'] }),
+    patchCommand('hosts', 'host-master-1', { addresses: ['10.0.0.25'] }),
+  );
+  expect(listOpenValues(edited)).toContain('address host-master-2 10.0.0.22');
+});
+
+it('confirms eth0 only for the host that it is typed for', () => {
+  const { hosts } = runCommands(
+    template(),
+    patchCommand('hosts', 'host-lb-1', { interface: 'eth0' }),
+  );
+  expect(hosts.filter((host) => !isPlaceholder(host, 'eth0')).map(({ name }) => name)).toEqual([
+    'lb-1',
+  ]);
+});
+
+it('asks for the names of a template once a host has a real address', () => {
+  const namesIn = (design: Topology) =>
+    listOpenValues(design).filter((each) => each.startsWith('name'));
+  expect(namesIn(template())).toEqual([]);
+  expect(namesIn(typeAddress(template(), 'host-lb-1', '10.4.0.11'))).toEqual(
+    expect.arrayContaining(['name zone-a zone-a', 'name host-lb-1 lb-1']),
+  );
+});
+
+it.each(templates)('guesses no region, round trip or cloud address in $id', ({ build }) => {
+  const { failureDomains, network, endpoints } = build();
+  expect(failureDomains.filter(({ kind }) => kind === 'region')).toEqual([]);
+  expect(network.roundTripTimes).toEqual([]);
+  expect(endpoints.filter((each) => each.kind === 'cloud-lb' && each.address)).toEqual([]);
+  expect(runDiagnostics(indexTopology(build())).map(({ rule }) => rule)).not.toContain(
+    'etcd/rtt-missing',
+  );
 });
