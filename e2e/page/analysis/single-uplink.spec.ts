@@ -18,6 +18,6 @@ test('a site behind a lost room is unreachable, and the repair adds a second lin
   await expect(canvas.shape('zone', 'office')).toContainText('unreachable');
   await simulation.leave();
 
-  await page.getByRole('button', { name: 'Add a second link for office' }).first().click();
+  await page.getByRole('button', { name: 'Add a link from office to b' }).first().click();
   await expect(verdict.sentence).toHaveText(/^Survives/);
 });

@@ -23,7 +23,7 @@ function repairOf(design: Topology) {
 describe('the repair', () => {
   it('removes both causes if an array and an uplink depend on one room', () => {
     expect(repairOf(twoRoomsWith({ ...uplink, ...array }))).toEqual({
-      moves: ['Add a second link for office', 'Move master-2 and lb-2 from san to local disks'],
+      moves: ['Add a link from office to b', 'Move master-2 and lb-2 from san to local disks'],
       cost: [],
       colour: 'green',
     });
@@ -51,7 +51,7 @@ describe('the repair', () => {
     const design = twoRoomsWith(uplink);
     const accepted = runCommands(design, ...lossAcceptanceOf(indexTopology(design))!.commands);
     const [change] = runToEnd(recommendedChanges(indexTopology(accepted)));
-    expect(change?.moves.map(inEnglish)).toEqual(['Add a second link for office']);
+    expect(change?.moves.map(inEnglish)).toEqual(['Add a link from office to b']);
     expect(change?.minutesSaved).toBeGreaterThan(200);
   });
 

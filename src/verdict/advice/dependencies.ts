@@ -3,7 +3,7 @@
  * and the only uplink of its zone. A loss can have several such causes, and stays fatal until all are
  * gone. So the search judges each candidate without them, and then removes only those that it must.
  */
-import { apiComponents, hostsOf } from '../../design/graph/domains.ts';
+import { apiComponents, groupByDomain, hostsOf } from '../../design/graph/domains.ts';
 import {
   domainOfKind,
   indexTopology,
@@ -18,7 +18,8 @@ import type { RepairMove } from './moves.ts';
 import { compareLexicographically, shortfallOf, type RepairAim } from './shortfall.ts';
 
 const texts = localizedTexts({
-  link: 'Add a second link for {names}',
+  link: 'Add a link from {name} to {others}',
+  links: 'Give {names} independent links to the other zones',
   disks: 'Move {names} from {storage} to local disks',
   toLocal: '{names} {count|uses|use} local disks instead of {was}',
   toArray: '{names} {count|uses|use} the storage {is} instead of {was}',
@@ -91,16 +92,24 @@ export function dependencyMoves(index: TopologyIndex, aim: RepairAim): RepairMov
     ({ storage = '' }) => index.domains.get(storage)?.name ?? '',
   );
   return [
-    ...(linked.length > 0 ? [secondLinkMove(linked)] : []),
+    ...(linked.length > 0 ? [secondLinkMove(index, linked)] : []),
     ...Array.from(byArray, ([storage, moved]) => localDisksMove(storage, moved)),
   ];
 }
 
-function secondLinkMove(zones: readonly FailureDomain[]): RepairMove {
+/** Names where the link must end, because a second one to the same zone would not help. */
+function secondLinkMove(index: TopologyIndex, zones: readonly FailureDomain[]): RepairMove {
+  const namesOf = (all: readonly FailureDomain[]) => joinWithAnd(all.map(({ name }) => name));
+  const [zone, another] = zones;
+  const others = groupByDomain(index, apiComponents(index), 'zone')
+    .groups.map(({ domain }) => domain)
+    .filter(({ id }) => id !== zone?.id && id !== zone?.through);
   return {
     edit: (draft) => {
       for (const { id } of zones) draft.patch('failureDomains', id, { ownLines: true });
-      return message(texts.link, { names: joinWithAnd(zones.map(({ name }) => name)) });
+      return zone && !another && others.length === 1
+        ? message(texts.link, { name: zone.name, others: namesOf(others) })
+        : message(texts.links, { names: namesOf(zones) });
     },
   };
 }

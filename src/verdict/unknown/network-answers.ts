@@ -47,11 +47,12 @@ const confirming: readonly string[] = ['yes', 'subnet'];
 export function correctionsOf(index: TopologyIndex, { fact }: NetworkNeed): readonly FactAnswer[] {
   const question = questionOf(index, fact);
   if (question === undefined) return [];
-  // The ways in which an appliance fails over make sense only after their question.
+  // The answers about a subnet or an appliance make sense only after their question.
   const withQuestion = (answer: FactAnswer): FactAnswer => ({
     ...answer,
     label: message(texts.withQuestion, { one: question.text, next: answer.label }),
   });
   const others = question.answers.filter(({ key }) => !confirming.includes(key));
-  return fact.fact === 'site-failover' ? others.map(withQuestion) : others;
+  const standAlone = fact.fact === 'line' || isVlanQuestion(question.text);
+  return standAlone ? others : others.map(withQuestion);
 }

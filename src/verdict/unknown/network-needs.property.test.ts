@@ -58,7 +58,7 @@ it('keeps asking about the links, whatever the other answers are', async () => {
             each.fact === 'line' ? [] : (questionOf(index, each)?.answers ?? []),
           );
           const answer = answers[choice % answers.length];
-          if (answer === undefined) return;
+          if (answer === undefined) break;
           design = runCommands(design, ...answer.commands);
         }
       },
@@ -144,7 +144,9 @@ it('keeps a single uplink when it adds a third zone, unless a step of its own or
   expect(runCommands(before, ...offer!.commands).failureDomains.slice(0, 2)).toEqual(
     before.failureDomains,
   );
-  expect(bestRepair(index)?.moves.map(en)).toContain('Add a second link for muc');
+  expect(bestRepair(index)?.moves.map(en)).toContainEqual(
+    expect.stringMatching(/^Add a link from muc to /),
+  );
 });
 
 it('makes the template with two zones green with one repair', () => {

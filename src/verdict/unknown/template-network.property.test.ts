@@ -17,6 +17,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
 import { typeAddress } from '../../testing/designs/sketch.ts';
 import { judge } from '../judge/judge.ts';
+import { correctionsOf } from './network-answers.ts';
 import { withOnlyPlaceholders } from '../../testing/designs/placeholders.ts';
 
 const colourOf = (design: Topology) => judge(indexTopology(design)).colour;
@@ -101,6 +102,19 @@ it('asks about the VIP if a typed address contradicts the VLAN', () => {
     colour: 'amber',
     facts: [{ fact: 'subnet' }],
   });
+});
+
+it('forgets the VLAN of a template if the user says that its sites have separate subnets', () => {
+  const index = indexTopology(
+    ['10.4.0.11', '10.4.1.12'].reduce(
+      (before, address, at) => entries.pasted(before, `host-lb-${at + 1}`, address),
+      templateById('stacked-3-zones')!.build(),
+    ),
+  );
+  const [separate] = correctionsOf(index, judge(index).needs[0]!);
+  const design = runCommands(index.topology, ...separate!.commands);
+  expect(design.failureDomains.flatMap(({ segment }) => segment ?? [])).toEqual([]);
+  expect(colourOf(design)).toBe('red');
 });
 
 it('stays green if all hosts are in one network, however that was entered', async () => {

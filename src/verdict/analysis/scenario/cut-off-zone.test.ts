@@ -62,3 +62,9 @@ it('warns that the pods of an unreachable node may still run', () => {
   expect(follows).toContain('Nodes on failed hosts (master-1, worker-1)');
   expect(follows).toContain('Unreachable nodes (master-5)');
 });
+
+it('names the array of a host that stops in another zone', () => {
+  expect(lose(twoRoomsWith({ arrays: { san: ['a', 'master-1', 'master-2'] } }), 'a').what).toBe(
+    'a is lost. master-2 stops too, because its disks are on san in a.',
+  );
+});
