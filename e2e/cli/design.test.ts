@@ -17,7 +17,9 @@ it('answers a demand with designs, and writes the recommended one', async () => 
   const { status, out, err } = await quorate([...asked, '-o', 'prod.topology.json']);
   expect(status).toBe(0);
   expect(out).toMatch(/^Three hosts are enough\n/);
-  expect(out).toContain('  Survives any one host or zone\n  About 2 minutes down a year\n');
+  expect(out).toMatch(
+    / Survives any one host or zone\n {2}Needs one VLAN .*\n {2}About 2 minutes down a year\n/,
+  );
   expect(out).toContain('  zone-a: master-1\n');
   expect(err).toBe('Wrote prod.topology.json\n');
   const analysis = await json(['analyze', 'prod.topology.json']);

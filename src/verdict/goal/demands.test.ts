@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { renderMessage, type Message } from '../../design/model/message.ts';
 import { solveGoal } from './answer.ts';
 import { describeHostRoles } from './describe-hosts.ts';
+import { describeNeeds } from '../statement/statement.ts';
 import {
   goalChoiceTitle,
   describePrerequisite,
@@ -31,7 +32,8 @@ function answerText(special: Partial<Goal>): string {
       describeGoalLayout(best.layout, goal),
       best.verdict.sentence,
       describeDowntime(best),
-      describePrerequisite(best, goal),
+      describePrerequisite(best),
+      describeNeeds(best.verdict),
       ...best.problems.map(({ text }) => text),
       ...describeHostRoles(best, goal),
     ]);
@@ -67,7 +69,7 @@ it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
   [
     'three named data centres',
     { zones: zonesNamed(['FRA-1', 'FRA-2', 'MUC']) },
-    ['Needs one subnet across the zones'],
+    ['Needs one VLAN across FRA-1, FRA-2 and MUC, and independent links between'],
   ],
   [
     '400 nodes in zones with their own networks',
