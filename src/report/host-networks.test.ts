@@ -21,6 +21,6 @@ it('assumes that a VIP can move between zones only until the user answers', () =
   expect(countNotes(answerFirstQuestion(open, 'Routed').after)).toBe(0);
 });
 
-it('does not take the stretched subnet of a template for an answer', () => {
-  expect(countNotes(templateById('stacked-3-zones')!.build())).toBe(1);
+it('asks nothing about the VLAN that a template specifies', () => {
+  expect(countNotes(templateById('stacked-3-zones')!.build())).toBe(0);
 });

@@ -110,11 +110,8 @@ describe('hosts in three zones and one network', () => {
     );
     return 'design --survive zone,host --hosts own.csv';
   };
-  const template = 'new --template stacked-3-zones';
-
   it.each<[string, () => string, string[]]>([
-    ['a template', () => template, ['--do "addresses network=192.168.50.0/24"']],
-    ['a list', listed, []],
+    ['a list', listed, ['--apply line:zone-3:yes']],
     ['the finder', found, ['--vip 192.168.50.100']],
   ])('are green from %s only after “Same VLAN”', async (_, start, edits) => {
     const open = await designAfter(start(), ...edits);
@@ -122,5 +119,10 @@ describe('hosts in three zones and one network', () => {
     const answer = `--apply subnet:${open.endpoints[0]?.id}:yes`;
     const answered = await designAfter(start(), ...edits, answer);
     expect([open, answered].map(colourOf)).toEqual(['amber', 'green']);
+  });
+
+  it('stay green from a template, which specifies its VLAN', async () => {
+    const fill = '--do "addresses network=192.168.50.0/24"';
+    expect(colourOf(await designAfter('new --template stacked-3-zones', fill))).toBe('green');
   });
 });

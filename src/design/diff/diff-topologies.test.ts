@@ -11,6 +11,7 @@ import { describeDiff } from './describe-diff.ts';
 import { oneLineChangeText, diffReport } from '../../report/diff-report.ts';
 import { diffSummary } from './diff-summary.ts';
 import { diffTopologies, isEmptyDiff, type TopologyDiff } from './diff-topologies.ts';
+import { mapPlaceholderOwners, withPlaceholders } from '../model/provenance/placeholders.ts';
 import { sameValue } from '../model/utils/same-value.ts';
 import { withRemovedElements } from './union.ts';
 
@@ -153,8 +154,12 @@ describe('diffTopologies', () => {
             each.place?.from,
           ]);
         }
-        const made = applyDiff(a, there);
-        const wanted = applyDiff(b, diffTopologies(b, b));
+        // An element's changes omit its `placeholders`, which the settings report.
+        const plainOf = (each: Topology) =>
+          mapPlaceholderOwners(each, (owner) => withPlaceholders(owner, () => false));
+        const [from, to] = [plainOf(a), plainOf(b)];
+        const made = applyDiff(from, diffTopologies(from, to));
+        const wanted = applyDiff(to, diffTopologies(to, to));
         expect([...made.keys()].toSorted()).toEqual([...wanted.keys()].toSorted());
         for (const [id, element] of wanted) expect(sameValue(made.get(id), element)).toBe(true);
       }),

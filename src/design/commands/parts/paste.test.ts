@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../graph/topology-index.ts';
+import { confirmedAddressesOf } from '../../model/provenance/placeholders.ts';
 import { parseTopology } from '../../model/parsing/parse-topology.ts';
 import { usedIds } from '../../model/ids.ts';
 import { copiedTopLevelIds, type CopiedPart } from '../../model/copied-part.ts';
@@ -253,7 +254,16 @@ describe('any part of any design', () => {
         const target = same ? from : into;
         const after = afterPaste(target, reading.part, {});
         expect(parseTopology(JSON.parse(JSON.stringify(after))).ok).toBe(true);
-        expect(after.hosts.slice(0, target.hosts.length)).toEqual(target.hosts);
+        // In a cloud, any edit replaces a placeholder address that the provider reserves.
+        const confirmed = (hosts: Topology['hosts']) =>
+          hosts.map((host) => ({
+            ...host,
+            addresses: confirmedAddressesOf(host),
+            placeholders: [],
+          }));
+        expect(confirmed(after.hosts.slice(0, target.hosts.length))).toEqual(
+          confirmed(target.hosts),
+        );
         expect(after.components.length).toBe(
           target.components.length + part.topology.components.length,
         );

@@ -54,7 +54,7 @@ it('promises nothing that depends on an open question', () => {
   design.network.hostSubnets = [];
   markPlaceholders(design, []);
   design.hosts.find(({ name }) => name === 'lb-2')!.addresses = ['10.0.7.12'];
-  expect(caption(design).verdict).toMatch(/, if zone-a and zone-b share a VLAN\.$/);
+  expect(caption(design).verdict).toMatch(/, if lb-1 and lb-2 share a subnet\./);
   expect(caption(design).verdictColour).toBe('amber');
 });
 
