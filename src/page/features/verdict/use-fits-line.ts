@@ -19,7 +19,9 @@ export function useFitsLine(sentenceRef: RefObject<HTMLElement | null>, words: s
     const usualHeight = Number.parseFloat(
       style.getPropertyValue('--line-limit') || style.minHeight,
     );
-    if (bar.clientHeight > usualHeight + 1) setTooLong(key);
+    // The row with the network needs is there whether or not the buttons fit.
+    const needs = bar.querySelector('[data-needs]')?.clientHeight ?? 0;
+    if (bar.clientHeight - needs > usualHeight + 1) setTooLong(key);
   }, [sentenceRef, key]);
   return tooLong !== key;
 }
