@@ -4,6 +4,7 @@ import { indexWithoutAssumptions } from '../design/graph/stated.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import { vipHostsOutsideSubnet } from '../design/graph/vip-subnets.ts';
 import {
+  hostsInSubnetOf,
   isVipOnOneNetwork,
   networkSiteOf,
   sitesOfVip,
@@ -24,7 +25,7 @@ import { pictureName } from '../picture/drawn/names.ts';
 /** Hosts that share a subnet or can hold the same VIP, and so need one layer-2 network. */
 export interface HostNetwork {
   readonly hosts: readonly Host[];
-  /** Those of the user's addresses. Empty while the hosts have only examples. */
+  /** Those of the user's addresses. Empty while the hosts have only placeholders. */
   readonly subnets: readonly Subnet[];
   readonly vlans: readonly number[];
   readonly sites: readonly FailureDomain[];
@@ -47,7 +48,8 @@ export const hostNetworksOf = memoizeWeak((design: TopologyIndex): readonly Host
   const vips = virtualIps(index).filter((vip) => canMove(index, vip));
   const groups = mergeOverlapping([
     ...Array.from(groupBy(uses, ({ cidr }) => cidr).values(), (all) => all.map(({ host }) => host)),
-    ...vips.map((vip) => vipHostsOf(index, vip)),
+    // The holders can still lack addresses, but they will be in the subnet of their VIP.
+    ...vips.map((vip) => [...vipHostsOf(index, vip), ...hostsInSubnetOf(index, vip)]),
   ]);
   return groups.map((group) => {
     const hosts = index.topology.hosts.filter((host) => group.has(host));
@@ -65,7 +67,6 @@ export const hostNetworksOf = memoizeWeak((design: TopologyIndex): readonly Host
       sites,
       vips: virtualIps(design).filter(({ id }) => own.some((vip) => vip.id === id)),
       vipSites: unique(own.flatMap((vip) => sitesOfVip(index, vip))),
-      // With an example address, the stretched subnet of a template does not pass for an answer.
       isJoined: shareLayer2(index, sites, drawn[0]?.addresses[0]),
     };
   });

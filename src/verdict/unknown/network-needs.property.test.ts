@@ -9,6 +9,8 @@ import { templateById, templates } from '../../design/model/templates/registry.t
 import type { Topology } from '../../design/model/topology.ts';
 import { isRecord } from '../../design/model/utils/is-record.ts';
 import { captionOf } from '../../picture/files/drawn/caption.ts';
+import { hostNetworksOf } from '../../report/host-networks.ts';
+import { typeAddress } from '../../testing/designs/sketch.ts';
 import { networkRequirements } from '../../report/network-requirements.ts';
 import { designFromPastedHosts } from '../../testing/edits/pasted-rows.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
@@ -102,6 +104,19 @@ it.each(withNeeds)('shows the needs of $id in the picture and in Requirements', 
   );
   for (const { text } of judge(index).needs)
     expect(requests.join('\n')).toContain(en(text).replace('one VLAN', 'one layer-2 network'));
+});
+
+it('asks for one VLAN in the verdict and in Requirements while addresses are being typed', () => {
+  const design = [
+    ['vip-1', '172.22.8.100'],
+    ['host-master-1', '172.22.8.31'],
+    ['host-master-3', '172.22.8.35'],
+  ].reduce(
+    (before, [id = '', address = '']) => typeAddress(before, id, address),
+    templateById('stacked-3-zones')!.build(),
+  );
+  expect(en(describeNeeds(verdictOf(design)))).toContain('VLAN across zone-a, zone-b and zone-c');
+  expect(hostNetworksOf(indexTopology(design)).map(({ sites }) => sites.length)).toEqual([3]);
 });
 
 it.each(withNeeds)('ends the green of $id with each correction of a need', ({ build }) => {

@@ -1,8 +1,16 @@
 /** This file tells what a design specifies about the network between its locations. */
 import { movesByLayer2, sitesOfDevices } from '../../design/graph/device-cards.ts';
+import { shareLayer2 } from '../../design/graph/segments.ts';
 import { indexWithoutAssumptions } from '../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { isVipOnOneNetwork, sitesOfVip, virtualIps } from '../../design/graph/virtual-ips.ts';
+import {
+  hostsInSubnetOf,
+  isVipOnOneNetwork,
+  networkSiteOf,
+  sitesOfVip,
+  virtualIps,
+  type VirtualIp,
+} from '../../design/graph/virtual-ips.ts';
 import { zonesThatNeedLinks } from '../../design/graph/zone-links.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { UnknownFact } from '../../design/model/provenance/unknown-facts.ts';
@@ -45,7 +53,9 @@ function vlanNeedsOf(index: TopologyIndex): NetworkNeed[] {
   const spans = [
     ...virtualIps(index)
       .filter((vip) => isVipOnOneNetwork(index, vip))
-      .map((vip) => ({ fact: 'subnet', element: vip.id, sites: sitesOfVip(index, vip) }) as const),
+      .map(
+        (vip) => ({ fact: 'subnet', element: vip.id, sites: sitesOnVlanOf(index, vip) }) as const,
+      ),
     ...index.topology.endpoints
       .filter(hasDevices)
       .filter((each) => each.siteFailover === 'subnet' || movesByLayer2(index, each))
@@ -66,6 +76,17 @@ function vlanNeedsOf(index: TopologyIndex): NetworkNeed[] {
     seen.add(key);
     return { fact, text: message(texts.vlan, { names: namesOf(inOrder) }) };
   });
+}
+
+/** The sites of a VIP's holders, and the others on its VLAN whose hosts are in its subnet. */
+function sitesOnVlanOf(index: TopologyIndex, vip: VirtualIp): FailureDomain[] {
+  const sites = sitesOfVip(index, vip);
+  if (sites.length < 2) return sites;
+  const others = new Set(
+    hostsInSubnetOf(index, vip).flatMap((host) => networkSiteOf(index, host) ?? []),
+  );
+  const joined = [...others].filter((each) => shareLayer2(index, [...sites, each], vip.address));
+  return [...new Set([...sites, ...joined])];
 }
 
 function linkNeedsOf(index: TopologyIndex): NetworkNeed[] {
