@@ -36,7 +36,12 @@ test('three masters with kube-vip become a zip for k3s in two more actions', asy
 test('Files and Export name the keys that the files would change in an imported cluster', async ({
   designer,
 }) => {
-  const design = topology().cluster({ installer: 'rke2' }).stacked(3).kubeVip('10.0.0.100').build();
+  const design = topology()
+    .cluster({ installer: 'rke2' })
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .build();
   design.checks = { ...design.checks, running: true, changedKeys: ['profile', 'token', 'server'] };
   await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design) });
   const warning = /these keys of your configs: .*profile/;

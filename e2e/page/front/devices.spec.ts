@@ -1,3 +1,4 @@
+import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy, partOfLabel } from '../../support/labels.ts';
 import { placedIn } from '../../support/pages/canvas.ts';
@@ -13,7 +14,9 @@ test('with your own load balancer, the load balancers become devices', async ({
   await inspector.changeFront();
   await expect(designer.frontChoice('external')).toContainText('Turns lb-1, lb-2 into devices');
   await designer.chooseBalancerOf('external');
-  await verdict.choose('By BGP');
+  // The template's VLAN counts for the devices too, until the user says otherwise.
+  await page.getByTestId(testIds.verdictNeeds).click();
+  await page.getByRole('menuitem', { name: 'By BGP' }).click();
   await expect(verdict.survives('zone')).toBeVisible();
   const { hosts, endpoints } = await designer.topology();
   expect(hosts).toHaveLength(before.hosts.length - 2);

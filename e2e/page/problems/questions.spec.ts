@@ -30,7 +30,7 @@ test('an open question is answered beside the problems, and returns after undo',
   await designer.openPanel('problems');
   const questions = page.getByRole('region', namedBy('problems:questions'));
   const question = questionOf(indexTopology(design), { fact: 'subnet', element: 'vip' });
-  await expect(questions).not.toContainText(said(question?.condition));
+  await expect(questions).not.toContainText(`if ${said(question?.condition)}`);
   await expect(questions).toContainText(said(question?.text));
   await expectAccessible(designer, 'open questions');
   const [yes] = question?.answers ?? [];

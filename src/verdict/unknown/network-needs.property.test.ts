@@ -102,8 +102,8 @@ it.each(withNeeds)('shows the needs of $id in the picture and in Requirements', 
   const requests = networkRequirements(index).flatMap((each) =>
     isRecord(each) && 'text' in each ? en(each as Message) : [],
   );
-  for (const { text } of judge(index).needs)
-    expect(requests.join('\n')).toContain(en(text).replace('one VLAN', 'one layer-2 network'));
+  for (const { what } of judge(index).needs)
+    expect(requests.join('\n')).toContain(en(what).replace('one VLAN', 'one layer-2 network'));
 });
 
 it('asks for one VLAN in the verdict and in Requirements while addresses are being typed', () => {

@@ -29,7 +29,7 @@ const texts = localizedTexts({
 /** Something that the network must provide, or else the verdict does not hold. */
 export interface NetworkNeed {
   /** Worded to follow “Needs”: “one VLAN across fra and muc”. */
-  readonly text: Message;
+  readonly what: Message;
   /** The question that the design has answered. Its other answers correct the design. */
   readonly fact: UnknownFact;
 }
@@ -74,7 +74,7 @@ function vlanNeedsOf(index: TopologyIndex): NetworkNeed[] {
     const key = inOrder.map(({ id }) => id).join();
     if (sites.length < 2 || seen.has(key)) return [];
     seen.add(key);
-    return { fact, text: message(texts.vlan, { names: namesOf(inOrder) }) };
+    return { fact, what: message(texts.vlan, { names: namesOf(inOrder) }) };
   });
 }
 
@@ -95,9 +95,9 @@ function linkNeedsOf(index: TopologyIndex): NetworkNeed[] {
   const open = zones.filter(({ ownLines }) => ownLines !== true);
   const site = smallestZoneAmong(index, stated);
   if (site === undefined) return [];
-  const text =
+  const what =
     open.length > 0 && stated.length === 1
       ? message(texts.from, { name: site.name, others: namesOf(open) })
       : message(texts.between, { names: namesOf(stated) });
-  return [{ fact: { fact: 'line', element: site.id }, text }];
+  return [{ fact: { fact: 'line', element: site.id }, what }];
 }
