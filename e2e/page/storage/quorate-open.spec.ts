@@ -58,7 +58,9 @@ test('the main job, while an agent, an editor, git and a second browser change t
   expect(page.url()).not.toContain('#');
 
   await rename(designer, 'zone-a', 'fra');
-  const mine = copy.committed.replace('name: zone-a', 'name: fra');
+  const mine = copy.committed
+    .replace('name: zone-a', 'name: fra')
+    .replace(', placeholders: [zone-a]', '');
   await expect.poll(copy.read).toBe(mine);
 
   // Two changes of an agent are one proposal. Undoing it brings back the text, with its comments.

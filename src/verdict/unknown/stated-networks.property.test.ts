@@ -147,5 +147,10 @@ it.each([
     (each, name, at) => typeAddress(each, `host-${name}`, addresses[at]!),
     templateById('stacked-3-zones')!.build(),
   );
-  expect(judge(indexTopology(design)).colour).toBe('amber');
+  const answered = ['Same VLAN', 'Routed'].map((label) => answerFirstQuestion(design, label).after);
+  expect([design, ...answered].map((each) => judge(indexTopology(each)).colour)).toEqual([
+    'amber',
+    'green',
+    'red',
+  ]);
 });

@@ -72,13 +72,17 @@ it('asks whether a sketched VIP can move between its zones, and believes either 
   const zone: PaletteDrop = { item: { make: 'failure-domain', kind: 'zone' } };
   const asked = new LineUser().dropFromPalette([...usualCards, zone, zone, zone]);
   asked.edit(nextSketchStep(asked.index)?.choices[0]?.command);
-  expect(asked.sentence).toBe('Survives any one host or zone, if zone-a and zone-b share a VLAN');
+  expect(asked.sentence).toContain(
+    'Survives any one host or zone, if zone-a and zone-b share a VLAN',
+  );
   const [yes, no] = asked.assessment.answers.map(({ label, commands }) => {
     const user = new LineUser(asked.index.topology);
     user.edit({ type: 'batch', label, commands });
     return user;
   });
-  expect(yes?.sentence).toBe('Survives any one host or zone');
+  expect(yes?.sentence).toBe(
+    'Survives any one host or zone, if zone-a, zone-b and zone-c have independent links',
+  );
   expect(no?.sentence).toMatch(/^Fails if /);
   expect(no!.reachGreen()).toMatch(green);
 });

@@ -46,7 +46,7 @@ const identity = ['id', 'kind', 'host', 'name', 'addresses', 'failureDomain', 'p
 /** Only an import writes these. */
 const imported = ['faults', 'kubeadm'];
 /** These have a command of their own. */
-const references = ['storage'];
+const references = ['storage', 'placeholders'];
 
 const fieldsOf = ({ shape }: { shape: object }): string[] =>
   Object.keys(shape).filter((each) => ![...identity, ...imported, ...references].includes(each));

@@ -21,7 +21,11 @@ const unstretched = { hostSubnets: [{ cidr: subnet, stretched: false }] };
 
 it('moves the VLAN and the links of a template to its zones', () => {
   expect(migrated(ofTemplate, true)).toMatchObject({
-    failureDomains: ofTemplate.map((each) => ({ ...each, segment: 'net-1', ownLines: true })),
+    failureDomains: ofTemplate.map((each) => ({
+      ...each,
+      segment: 'template-vlan',
+      ownLines: true,
+    })),
     network: unstretched,
   });
 });

@@ -1,3 +1,4 @@
+import { templateSegment } from '../../../model/schema/places.ts';
 import { isRecord, type Fields } from '../../../model/utils/is-record.ts';
 import { listIn } from '../raw-values.ts';
 
@@ -26,7 +27,7 @@ export function withNetworkNeedsOnZones(document: Fields): Fields {
     hasVlan || (hasTemplateNetwork && zones.some(({ id }) => templateZone.test(String(id))));
   const hasLinks = (isTemplate && zones.length > 1) || zones.some(({ ownLines }) => ownLines);
   const sites = hasVlan ? sitesAmong(locations) : [];
-  const segment = locations.find((each) => each['segment'])?.['segment'] ?? 'net-1';
+  const segment = locations.find((each) => each['segment'])?.['segment'] ?? templateSegment;
   const withNeeds = (location: unknown): unknown => {
     if (!isRecord(location)) return location;
     const added = {
