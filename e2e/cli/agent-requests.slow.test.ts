@@ -34,6 +34,7 @@ const routed = three.map((n) => ({
   zone: `dc${n}`,
   address: `10.${n}.0.21`,
 }));
+const links = 'line:zone-3:yes';
 const survives = /^(?:Now: |The verdict stays: )?Survives any one host or zone\./m;
 
 it('“We have three sites with a subnet each, and two load balancers”', async () => {
@@ -53,7 +54,7 @@ it('“We have three sites with a subnet each, and two load balancers”', async
   expect(first).toContain('lb2 cannot take over api-vip');
   expect(first).toContain('apply “front:dns”: Use a DNS name for two load balancers (recommended)');
   const [, id] = /^Next step: apply “(.*?)”.* Ask the user first\.$/m.exec(first) ?? [];
-  const second = await design('sites.json', { apply: [id] });
+  const second = await design('sites.json', { apply: [id, links] });
   expect(second).toMatch(survives);
   expect(stored('sites.json')).toMatchObject({
     hosts: { length: 5 },
@@ -96,7 +97,7 @@ it('“We have a pair of F5”', async () => {
   const pair = 'endpoint kind=external-lb address=10.9.0.10 devices=f5-a in dc1,f5-b in dc2';
   const answer = await design('f5.json', { do: [pair] });
   const [, id] = /apply “(.*?)”: By BGP/.exec(answer) ?? [];
-  expect(await design('f5.json', { apply: [id] })).toMatch(survives);
+  expect(await design('f5.json', { apply: [id, links] })).toMatch(survives);
   expect(answer).toContain('f5-a (device) in dc1\nf5-b (device) in dc2');
   expect(await design('f5.json', { do: ['move name=f5-b to=dc1'] })).toMatch(
     /^Now: Fails if dc1 is lost/m,
@@ -122,7 +123,7 @@ it('“Move etcd to its own hosts”', async () => {
     { name: `master-${at + 1}`, roles: ['master'] },
   ]);
   const answer = await design('etcd.json', { from, hosts });
-  expect(answer).toMatch(/Now: Survives any one host or zone, if .* share a VLAN/);
+  expect(answer).toMatch(/Now: Survives any one host or zone\. Needs one VLAN/);
   expect(answer).toContain('Placement: Stacked → External');
   expect(answer).toContain('No errors or warnings');
 });
