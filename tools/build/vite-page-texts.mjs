@@ -11,7 +11,9 @@ const LATER = new Map([
   ['app/main.tsx', ['features/canvas/canvas.tsx', 'features/canvas/view/template-tiles.tsx']],
 ]);
 /** A worker makes the verdict, but the page translates it. */
-const VERDICT = path.resolve(SOURCES, '../verdict/statement/say-verdict.ts');
+const VERDICT = ['statement/say-verdict.ts', 'unknown/network-needs.ts'].map((file) =>
+  path.resolve(SOURCES, '../verdict', file),
+);
 const WORDS_OF_VERDICT = /verdict.(?:statement|unknown|analysis.(?:counted|describe-))|join-list/;
 
 /**
@@ -59,7 +61,7 @@ export function pageTexts() {
       const parts = [entry, ...(LATER.get(entry) ?? [])];
       const code =
         parts.map((part) => codeFrom(path.join(SOURCES, part))).join('\n') +
-        codeFrom(VERDICT, WORDS_OF_VERDICT);
+        VERDICT.map((file) => codeFrom(file, WORDS_OF_VERDICT)).join('\n');
       const own = JSON.stringify(textsIn(texts, code));
       // A string is faster to read than an object literal.
       return { code: `export default JSON.parse(${JSON.stringify(own)})`, moduleType: 'js' };

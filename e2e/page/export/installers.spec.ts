@@ -39,7 +39,7 @@ test('Files and Export name the keys that the files would change in an imported 
   const design = topology()
     .cluster({ installer: 'rke2' })
     .stacked(3)
-    .loadBalancers(2)
+    .loadBalancers(2, { healthCheck: 'tcp' })
     .vip('10.0.0.100')
     .build();
   design.checks = { ...design.checks, running: true, changedKeys: ['profile', 'token', 'server'] };

@@ -69,7 +69,7 @@ export const networkTeamExporter: Exporter = {
 function placeholderWarning({ index, language }: ExportContext, orders: BlockPart): BlockPart {
   const text = printMarkdown(orders, language);
   // The second pattern finds names outside of code spans, such as those of locations.
-  const words = new Set([...text.split('`'), ...(text.match(/[\w.-]*\w/g) ?? [])]);
+  const words = new Set([...text.split('`'), ...(text.match(/\w+(?:[.-]+\w+)*/g) ?? [])]);
   const values = [...words]
     .filter((word) => /^[\w.:-]+$/.test(word))
     .filter((word) => isExampleName(word) || placeholdersIn(index.topology).has(word))

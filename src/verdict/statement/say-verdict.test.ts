@@ -118,7 +118,13 @@ it('says the same of a design whose addresses are missing', () => {
   const sketch = sound()
     .vip('')
     .with(({ hosts }) => hosts.forEach((host) => void (host.addresses = [])));
-  expect(printedVerdict(sketch.build())).toBe(printedVerdict(sound().vip('10.0.0.100').build()));
+  // Only the addresses show that zone-c is in the subnet of the VIP, too.
+  expect(printedVerdict(sketch.build())).toBe(
+    printedVerdict(sound().vip('10.0.0.100').build()).replace(
+      'across zone-a, zone-b and zone-c',
+      'across zone-a and zone-b',
+    ),
+  );
 });
 
 it('recommends no VIP for masters in three subnets, because no address could work', () => {
