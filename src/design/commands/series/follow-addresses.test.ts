@@ -206,3 +206,16 @@ it('leaves the suggestions of other roles when a role gets a further address', (
   });
   expect(typed(suggested, '3=10.50.9.42').hosts[0]!.addresses).toEqual(['10.50.9.5']);
 });
+
+it.each(templates)('suggests no address of the template $id because it was there', ({ build }) => {
+  const suggestedAfter = (network: string, { id }: Host): string[] => {
+    const index = indexTopology(typeAddress(build(), id, `${network}.111`));
+    return addressRows(index)
+      .filter((row) => suggestedAddressRows(index).has(row.id))
+      .map((row) => `${row.id} ${row.addresses.join().replace(network, '')}`);
+  };
+  for (const host of build().hosts) {
+    const ofTemplate = host.addresses[0]!.replace(/\.\d+$/, '');
+    expect(suggestedAfter(ofTemplate, host)).toEqual(suggestedAfter('192.168.7', host));
+  }
+});
