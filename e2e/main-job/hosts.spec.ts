@@ -54,8 +54,8 @@ test('names and addresses follow the first ones, and are a draft until they are 
   await expect(designer.hostsCell('Name of ams-wk06')).toBeVisible();
   await expect(designer.hostsCell('Address of ams-cp02')).toBeFocused();
   await expect(designer.hostsCell('Address of ams-cp03')).toHaveValue('10.40.8.23');
-  await expect(canvas.root.locator('[data-example]', { hasText: /^r13$/ })).toBeVisible();
-  await expect(canvas.root.locator('[data-example][title="ams-cp03"]')).toBeVisible();
+  await expect(canvas.root.locator('[data-placeholder]', { hasText: /^r13$/ })).toBeVisible();
+  await expect(canvas.root.locator('[data-placeholder][title="ams-cp03"]')).toBeVisible();
   await expectAccessible(designer, 'suggestions', '[data-panel=hosts]');
 
   await keyboard.press('ControlOrMeta+z');
@@ -66,6 +66,6 @@ test('names and addresses follow the first ones, and are a draft until they are 
   await keyboard.press('Enter');
   await expect(hosts.getByRole('button', namedBy('hosts:keep'))).toBeFocused();
   await keyboard.press('Enter');
-  await expect(hosts.locator('[data-mark=example]')).toHaveCount(0);
+  await expect(hosts.locator('[data-mark=placeholder]')).toHaveCount(0);
   await expect(page.getByTestId(testIds.toFill)).toHaveCount(0);
 });

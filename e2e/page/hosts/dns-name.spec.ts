@@ -18,7 +18,7 @@ test('the row of a DNS endpoint has its name, marked while it is missing or an e
   await cell.fill('k8s-api.example.internal');
   await cell.press('ArrowDown');
   await expect(designer.hostsCell('Address of master-1')).toBeFocused();
-  await expect(cell).toHaveAttribute('data-mark', 'example');
+  await expect(cell).toHaveAttribute('data-mark', 'placeholder');
 
   await cell.fill('k8s.shop.lan');
   await cell.press('Enter');

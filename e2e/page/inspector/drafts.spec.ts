@@ -78,7 +78,7 @@ test('half an address is refused, undo brings the example back, and retyping con
   page: { keyboard },
 }) => {
   const address = designer.inspector.text('host.addresses');
-  const example = label('inspector:example');
+  const example = label('inspector:placeholder');
   await typeOver(address, '192.168.7');
   await expect(address).toHaveAccessibleDescription(example);
   await keyboard.press('Enter');

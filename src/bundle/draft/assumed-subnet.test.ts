@@ -15,7 +15,7 @@ function readinessWith(address: string, ...subnets: string[]) {
 
 it('is not ready while a load balancer may be outside the subnet of its VIP', () => {
   expect(readinessWith('10.0.0.99')).toBe('ready');
-  expect(readinessWith('10.0.1.99')).toBe('examples');
+  expect(readinessWith('10.0.1.99')).toBe('placeholders');
   expect(readinessWith('10.0.1.99', '10.0.0.0/23')).toBe('ready');
   expect(readinessWith('10.0.1.99', '10.0.0.0/24')).toBe('errors');
 });

@@ -9,7 +9,7 @@ const draft = buildDesignBundle(design, 'en');
 const contentOf = (path: string) => draft.files.find((file) => file.path === path)?.content;
 
 it('calls a template a draft: its README begins with the examples, and setup.sh waits', () => {
-  expect(readinessOf(draft)).toBe('examples');
+  expect(readinessOf(draft)).toBe('placeholders');
   expect(/^## .*/m.exec(contentOf('README.md') ?? '')?.[0]).toBe('## This bundle is a draft');
   expect(contentOf('setup.sh')).toContain('- Address of api-vip: 10.0.0.10');
 });

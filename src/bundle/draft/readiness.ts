@@ -7,7 +7,7 @@ import type { DesignBundle } from '../design-bundle.ts';
  * - `errorsOnceInstalled`: only the cluster that the files would install has errors.
  * - `unbuildable`: the files do not build a part of the design, and the user has not taken it on.
  * - `incomplete`: files that the installer needs could not be written.
- * - `examples`: Quorate chose values that the user left open.
+ * - `placeholders`: Quorate chose values that the user left open.
  */
 export type Readiness =
   | 'unfinished'
@@ -15,7 +15,7 @@ export type Readiness =
   | 'errorsOnceInstalled'
   | 'unbuildable'
   | 'incomplete'
-  | 'examples'
+  | 'placeholders'
   | 'ready';
 
 /** A bundle without the contents of its files. */
@@ -29,5 +29,5 @@ export function readinessOf(bundle: BundleOutline): Readiness {
   if (bundle.errorsOnceInstalled.length > 0) return 'errorsOnceInstalled';
   if (bundle.obstacles.length > 0) return 'unbuildable';
   if (bundle.absent.length > 0) return 'incomplete';
-  return bundle.chosen.length > 0 ? 'examples' : 'ready';
+  return bundle.chosen.length > 0 ? 'placeholders' : 'ready';
 }

@@ -15,8 +15,8 @@ import { shortNameList } from './short-list.ts';
 
 const texts = localizedTexts({
   toFill: 'To fill in, in the designer or with “quorate edit” (see “quorate help edit”):',
-  example: '{name}: {example} is a placeholder',
-  examples: '{name}: placeholders, such as {example}',
+  placeholder: '{name}: {example} is a placeholder',
+  placeholders: '{name}: placeholders, such as {example}',
   gap: '{name}: not entered',
   forConfigFiles: '{value} (only for Config files)',
   keepNames: 'To keep the suggested names, run: {keepNames}',
@@ -48,7 +48,7 @@ export function missingValuesBlock(design: CheckedDesign, isVerbose: boolean): B
           );
     const example = exampleOf(first);
     const text =
-      example === undefined ? texts.gap : row.length > 1 ? texts.examples : texts.example;
+      example === undefined ? texts.gap : row.length > 1 ? texts.placeholders : texts.placeholder;
     const value =
       first.what === 'node-label'
         ? describeGap(index, first)

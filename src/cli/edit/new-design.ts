@@ -18,9 +18,9 @@ const texts = localizedTexts({
   missing: '{file} does not exist. To create it, name hosts, a goal, or a design to start from.',
   extension: '{file}: the name of a design ends in .json or .yaml, such as prod.topology.json.',
   noStart: '{path} is not a file, a folder or a template. Templates: {templates}.',
-  examples:
+  placeholders:
     'The names, the addresses and the backup target are placeholders. Replace them with real ones.',
-  someExamples:
+  somePlaceholders:
     'The API endpoint and the backup target are placeholders. Replace them with real ones.',
   helps: 'What would help: {remedies}.',
 });
@@ -65,7 +65,9 @@ async function startingDesign(
     const source = await readDesignWithNotes(from, environment, voice, (candidate, config) =>
       applyHostListChoices(candidate, config, apply.filter(isHostListChoice), voice),
     );
-    return source.from === 'template' ? { ...source, notes: [voice.say(texts.examples)] } : source;
+    return source.from === 'template'
+      ? { ...source, notes: [voice.say(texts.placeholders)] }
+      : source;
   }
   if (isGoalSearch(changes)) return smallestDesign(changes, voice);
   if (hosts.length === 0) voice.refuse(texts.missing, { file });
@@ -101,7 +103,7 @@ function smallestDesign(
   };
   const { heading, choices, impossible } = solveGoal(parseDesignGoal(options, list));
   const [recommended] = choices;
-  const notes = [voice.say(list === undefined ? texts.examples : texts.someExamples)];
+  const notes = [voice.say(list === undefined ? texts.placeholders : texts.somePlaceholders)];
   if (recommended !== undefined) return { topology: recommended.design, notes };
   const remedies = impossible?.remedies.map(({ label }) => label) ?? [];
   const lines = [

@@ -7,7 +7,7 @@ it.each(['md', 'txt', 'json', 'sarif'])('says why `check -o x.%s` exits with 1',
   expect(await runCli(`check stacked-3-zones --fail-on unknown -o x.${ending}`)).toEqual({
     status: 1,
     out: '',
-    err: `Wrote x.${ending}\nExit 1, because --fail-on unknown fails on examples, empty fields or unknown facts.\n`,
+    err: `Wrote x.${ending}\nExit 1, because --fail-on unknown fails on placeholders, empty fields or unknown facts.\n`,
   });
 });
 

@@ -33,7 +33,7 @@ export interface DraftOptions {
   /** The name of the field, for toasts. */
   readonly label: string;
   readonly stored: string;
-  /** Gets the trimmed text, also if it equals `stored`: retyping an example confirms the example. */
+  /** Gets the trimmed text, also if it equals `stored`: retyping a placeholder confirms the placeholder. */
   readonly write: (text: string) => WriteResult;
   /** Closes a field that is only open for one edit. Not called while the text is refused. */
   readonly onEnd?: ((byKey: boolean) => void) | undefined;

@@ -52,16 +52,16 @@ const anyFilledTemplate = (isRouted: boolean): fc.Arbitrary<Topology> =>
       // The template's example is 10.0.0.0/24.
       range: fc.constantFrom('10.0', '10.4'),
       first: fc.nat(20),
-      movesExample: fc.boolean(),
+      movesPlaceholder: fc.boolean(),
       // The step at which `edit --do addresses` fills the other hosts of a flat network.
       fillAt: isRouted ? fc.constant(undefined) : fc.constantFrom(0, 1, 2, undefined),
       hostSubnetAt: fc.constantFrom(0, 1, undefined),
       ways: fc.array(fc.constantFrom('typed', 'prefixed', 'pasted'), { minLength: 1 }),
     })
-    .map(({ id, range, first, movesExample, fillAt, hostSubnetAt, ways }) => {
+    .map(({ id, range, first, movesPlaceholder, fillAt, hostSubnetAt, ways }) => {
       let design = templateById(id)!.build();
       const cidr = `${range}.0.0/24`;
-      if (movesExample)
+      if (movesPlaceholder)
         design = runCommands(
           design,
           planNetworkMove(indexTopology(design), '10.0.0.0/24', cidr).command,

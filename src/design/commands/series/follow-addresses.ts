@@ -62,7 +62,7 @@ const lacksFamily = ({ addresses, real }: AddressRow, family: IpFamily): boolean
 
 /**
  * Returns all addresses of each row that changes.
- * @param networkOf the network for a row's address of a family. With null, its example is withdrawn.
+ * @param networkOf the network for a row's address of a family. With null, its placeholder is withdrawn.
  * @param whenFull called for a network with too few free addresses, whose rows then get none
  */
 export function suggestAddresses(
@@ -74,7 +74,7 @@ export function suggestAddresses(
 ): SuggestedAddresses {
   const changed: SuggestedAddresses = new Map();
   const realFamilies = new Set(rows.flatMap(({ real }) => real.map(ipFamily)));
-  // An example of the other family goes, unless the cluster uses both.
+  // A placeholder of the other family goes, unless the cluster uses both.
   const isUnused = (family: IpFamily | undefined): boolean =>
     family !== undefined &&
     !families.includes(family) &&
@@ -150,7 +150,7 @@ export function followingAddresses(
   const realNetworks = new Set(
     rows.flatMap(({ real }) => real.map((each) => subnetOf(facts, each)?.cidr)),
   );
-  // Examples that span the sites go on doing so, until a second site has a real address.
+  // Placeholders that span the sites go on doing so, until a second site has a real address.
   const realSites = new Set(
     rows.flatMap(({ host, real }) => (host && real.length > 0 ? [networkSiteOf(facts, host)] : [])),
   );
@@ -204,7 +204,7 @@ export function followingAddresses(
           .flatMap(({ address }) => networkAt([address], family)?.cidr ?? [])
           .find((cidr) => networkReaches(facts, cidr, place, guesses)),
     );
-    // An example in a network that the user has entered stays there, unless its site has another.
+    // A placeholder in a network that the user has entered stays there, unless its site has another.
     const present = networkAt(row.addresses, family);
     const site = networkSiteOf(facts, host);
     const isPeerNear =
@@ -220,7 +220,7 @@ export function followingAddresses(
     const stated = subnetsStatedFor(facts, place).find(
       (cidr) => parseCidr(cidr)?.family === family,
     );
-    // An example in a real network that does not work here would pass for a suggestion.
+    // A placeholder in a real network that does not work here would pass for a suggestion.
     const withdrawn = present !== undefined && realNetworks.has(present.cidr) ? null : undefined;
     return ofOwnVip ?? entered ?? ofPeer ?? stated ?? ofAnyVip ?? withdrawn;
   };

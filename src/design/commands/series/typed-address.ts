@@ -10,7 +10,7 @@ import { addressesInCell } from '../table/cell-addresses.ts';
 import { followingAddresses } from './follow-addresses.ts';
 import { withFollowers } from './follow.ts';
 import {
-  planForeignExampleRemoval,
+  planForeignPlaceholderRemoval,
   planTypedPrefixes,
   suggestedAddressRows,
 } from './typed-network.ts';
@@ -80,7 +80,7 @@ export function planTypedAddress(index: TopologyIndex, id: string, text: string)
   const stated = planCellPrefixes(index, [[id, text]]);
   const place = hosts.get(id)?.failureDomain;
   const first =
-    stated.length > 0 ? stated : planForeignExampleRemoval(index, place, addressesInCell(text));
+    stated.length > 0 ? stated : planForeignPlaceholderRemoval(index, place, addressesInCell(text));
   const label = commandDefinitionOf(write).label(topology, write);
   const typed: Command =
     first.length === 0 ? write : { type: 'batch', label, commands: [...first, write] };

@@ -1,6 +1,6 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import { designToEmbed } from '../../../picture/files/job.ts';
-import { connectionCsv, exampleAddressNotes } from '../../../report/connection-table.ts';
+import { connectionCsv, placeholderAddressNotes } from '../../../report/connection-table.ts';
 import { designPageFile, type PageFormat } from '../../../report/page-file.ts';
 import { saveFile } from '../../platform/browser/files.ts';
 import { documentFooterOf } from '../../platform/export/formatted-design.ts';
@@ -47,6 +47,6 @@ export async function downloadFirewallTable({ document, session }: Workspace): P
   const { topology } = document.getState();
   const table = connectionCsv(topologyIndex(topology), language);
   saveFile(`${await downloadName(topology, language)}-connections.csv`, table, 'text/csv');
-  for (const note of exampleAddressNotes(topology, table))
+  for (const note of placeholderAddressNotes(topology, table))
     session.getState().notify('warning', note);
 }

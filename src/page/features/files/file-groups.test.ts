@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { buildDesignBundle } from '../../../bundle/design-bundle.ts';
 import { templates } from '../../../design/model/templates/registry.ts';
 import { baseName, fileGroups, pathToShow } from './file-groups.ts';
-import { findExamples } from './find-examples.ts';
+import { findPlaceholders } from './find-placeholders.ts';
 
 const template = templates.find(({ id }) => id === 'stacked-3-zones')!;
 const bundle = buildDesignBundle(template.build(), 'en');
@@ -38,11 +38,11 @@ it('finds files by the words of their path, or by a line', () => {
   expect(found('balance leastconn').map(baseName)).toEqual(['haproxy.cfg', 'haproxy.cfg']);
 });
 
-it('finds an example only as a whole word', () => {
-  const examples = new Set(['192.0.2.1', '2001:db8::a', 'eth0']);
+it('finds a placeholder only as a whole word', () => {
+  const placeholders = new Set(['192.0.2.1', '2001:db8::a', 'eth0']);
   const line =
     '192.0.2.1:6443 192.0.2.10 [2001:db8::a]:1 2001:db8::a1 eth0 eth0.5 a.example.internal';
-  expect(findExamples(line, examples).map(({ text }) => text)).toEqual([
+  expect(findPlaceholders(line, placeholders).map(({ text }) => text)).toEqual([
     '192.0.2.1',
     '2001:db8::a',
     'eth0',

@@ -7,12 +7,12 @@ import { useSession } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';
 import type { Token } from '../../ui/code-view/highlight.ts';
 import styles from './file-lines.module.css';
-import { findExamples } from './find-examples.ts';
+import { findPlaceholders } from './find-placeholders.ts';
 import { texts } from './texts.ts';
 
 interface FileLinesProps {
   readonly file: BundleFile;
-  readonly examples: readonly OpenValue[];
+  readonly placeholders: readonly OpenValue[];
   readonly query: string;
 }
 
@@ -22,8 +22,8 @@ interface FileLinesProps {
  */
 const mostLines = 2000;
 
-/** Renders the lines of a file, and highlights example values. */
-export function FileLines({ file, examples, query }: FileLinesProps): ReactNode {
+/** Renders the lines of a file, and highlights placeholder values. */
+export function FileLines({ file, placeholders, query }: FileLinesProps): ReactNode {
   const t = useTexts(texts);
   const set = useSession((state) => state.set);
   const all = useMemo(() => file.content.replace(/\n$/, '').split('\n'), [file]);
@@ -34,9 +34,9 @@ export function FileLines({ file, examples, query }: FileLinesProps): ReactNode 
   const lines = useMemo(() => (showsAll ? all : all.slice(0, mostLines)), [all, showsAll]);
   const tokens = useSyntaxTokens(lines, file.syntax);
   const marks = useMemo(() => {
-    const values = new Set(examples.flatMap(({ example }) => example ?? []));
-    return all.map((line) => findExamples(line, values));
-  }, [all, examples]);
+    const values = new Set(placeholders.flatMap(({ example }) => example ?? []));
+    return all.map((line) => findPlaceholders(line, values));
+  }, [all, placeholders]);
   const count = new Set(marks.flat().map(({ text }) => text)).size;
 
   const root = useRef<HTMLDivElement>(null);
@@ -48,8 +48,8 @@ export function FileLines({ file, examples, query }: FileLinesProps): ReactNode 
   return (
     <div ref={root} className={styles['lines']}>
       {count > 0 && (
-        <p className={styles['examples']} role="note">
-          {t('file.examples', { count })}{' '}
+        <p className={styles['placeholders']} role="note">
+          {t('file.placeholders', { count })}{' '}
           <button type="button" onClick={() => set({ panel: 'hosts' })}>
             {t('file.fillIn', { count })}
           </button>
@@ -90,12 +90,12 @@ function useSyntaxTokens(
 }
 
 /**
- * Renders a line with syntax colours. Each example value is one `<mark>`, even if it spans several
+ * Renders a line with syntax colours. Each placeholder value is one `<mark>`, even if it spans several
  * tokens.
  */
 function highlightLine(
   tokens: readonly Token[],
-  marks: ReturnType<typeof findExamples>,
+  marks: ReturnType<typeof findPlaceholders>,
 ): ReactNode {
   const renderRange = (from: number, to: number): ReactNode => {
     let end = 0;

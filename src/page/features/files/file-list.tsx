@@ -37,7 +37,7 @@ export function FileList(props: FileListProps): ReactNode {
   const t = useTexts(texts);
   const groups = useMemo(() => fileGroups(bundle, query), [bundle, query]);
   const absent = new Set(bundle.absent.map(({ path }) => path));
-  const withExamples = new Set(bundle.examples.map(({ element }) => element));
+  const withPlaceholders = new Set(bundle.placeholders.map(({ element }) => element));
   const fileTreeItem = (path: string, hint?: string, label = baseName(path)): TreeItem => ({
     id: path,
     label,
@@ -78,9 +78,9 @@ export function FileList(props: FileListProps): ReactNode {
         paths.map((path) => fileTreeItem(path, fileBadgeOf(path))),
       ),
       isStrong: true,
-      mark: withExamples.has(id) && (
+      mark: withPlaceholders.has(id) && (
         <i className={styles['dot']}>
-          <VisuallyHidden>{t('list.hasExamples')}</VisuallyHidden>
+          <VisuallyHidden>{t('list.hasPlaceholders')}</VisuallyHidden>
         </i>
       ),
     })),

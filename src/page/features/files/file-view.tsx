@@ -81,7 +81,7 @@ export function FileView({ bundle, path, query, onBack }: FileViewProps): ReactN
           <>
             <Remarks title={t('file.lacks')} remarks={notes.map((each) => each.message)} />
             <Remarks title={t('file.limits')} remarks={limits.map((each) => each.message)} />
-            <FileLines file={file} examples={bundle.examples} query={query} />
+            <FileLines file={file} placeholders={bundle.placeholders} query={query} />
           </>
         )}
       </article>

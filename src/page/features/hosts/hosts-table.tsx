@@ -195,7 +195,7 @@ function ClusterRowView({ cell, why, isUnusable = false }: ClusterRow): ReactEle
   const t = useTexts(texts);
   const { say } = useText();
   const { caret } = useHostsTable();
-  // Enter does not accept an example DNS name, so the row explains that while it has the focus.
+  // Enter does not accept a placeholder DNS name, so the row explains that while it has the focus.
   const isStuck = caret.at === cell.key && cell.open !== undefined && isExampleName(cell.value);
   return (
     <>

@@ -21,7 +21,7 @@ export function InstallerCell({ cell }: { cell: HostsTableCell }): ReactElement 
     <select
       className={styles['field']}
       data-cell={cell.key}
-      data-mark={cell.open && 'example'}
+      data-mark={cell.open && 'placeholder'}
       aria-label={say(cell.label)}
       // While the installer is only assumed, no option is chosen, so that kubeadm can be chosen too.
       value={cell.open ? '' : cell.value}

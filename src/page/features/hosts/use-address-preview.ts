@@ -29,7 +29,9 @@ export function useAddressPreview(
   usePreview(
     useMemo(
       () =>
-        shown && shown.addresses.size <= mostOnCanvas ? [markAsExamples(shown.command)] : undefined,
+        shown && shown.addresses.size <= mostOnCanvas
+          ? [markAsPlaceholders(shown.command)]
+          : undefined,
       [shown],
     ),
   );
@@ -42,10 +44,10 @@ export function useAddressPreview(
 }
 
 /**
- * Marks the values that `command` writes as examples, so that the preview styles them as not final.
+ * Marks the values that `command` writes as placeholders, so that the preview styles them as not final.
  */
-function markAsExamples(command: Command): Command {
+function markAsPlaceholders(command: Command): Command {
   if (command.type === 'batch')
-    return { ...command, commands: command.commands.map(markAsExamples) };
+    return { ...command, commands: command.commands.map(markAsPlaceholders) };
   return command.type === 'update-element' ? { ...command, placeholder: true } : command;
 }

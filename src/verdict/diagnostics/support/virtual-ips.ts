@@ -18,7 +18,7 @@ export function unusedVipAddressFix(
   return {
     suggestion: 'Use {address}, which is unused in this design',
     data: { address },
-    // Mark the address as an example, because a device outside the design may already use it.
+    // Mark the address as a placeholder, because a device outside the design may already use it.
     commands: [
       {
         type: 'update-element',

@@ -5,8 +5,8 @@ const templateSubnet = '10.0.0.0/24';
 
 /**
  * Replaces the stretched host subnets without a `cidr`, in which v1 kept a template's assumption that
- * the zones share a VLAN. While all addresses are examples, such a subnet becomes the template's
- * example again. Otherwise it is removed, because it must not pass for the user's word.
+ * the zones share a VLAN. While all addresses are placeholders, such a subnet becomes the template's
+ * placeholder again. Otherwise it is removed, because it must not pass for the user's word.
  */
 export function withoutEmptyStretchedSubnets(document: Fields): Fields {
   const { network, checks, hosts, endpoints } = document;

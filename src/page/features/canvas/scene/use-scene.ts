@@ -108,7 +108,7 @@ export function useScene(dropLayout?: DropLayout): Scene {
     dropLayout === undefined ? state.selection : noneSelected,
   );
   // Previews from the Hosts panel get no change marks. They show addresses, which are already
-  // styled as examples.
+  // styled as placeholders.
   const isMarked = useSession((state) => state.panel !== 'hosts');
   const diagnostics = useSession((state) => state.assessment?.diagnostics);
   const commands = useSession(previewIn);

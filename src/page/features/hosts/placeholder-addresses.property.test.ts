@@ -16,7 +16,7 @@ import { planPaletteDrop } from '../../store/plan-palette-drop.ts';
 import { isPlaceholderIn } from '../../../testing/designs/placeholders.ts';
 
 /**
- * Designs without example addresses. One VIP has the address of a host, so that a fix changes it.
+ * Designs without placeholder addresses. One VIP has the address of a host, so that a fix changes it.
  */
 const designs = fc
   .record({
@@ -67,7 +67,7 @@ const ways: Readonly<Record<string, (index: TopologyIndex) => Edits>> = {
 };
 
 it('marks each address that an edit makes up', async () => {
-  let madeUp = 0;
+  let marked = 0;
   const steps = fc.array(fc.tuple(fc.constantFrom(...Object.keys(ways)), fc.nat()), {
     minLength: 1,
     maxLength: 4,
@@ -95,12 +95,12 @@ it('marks each address that an edit makes up', async () => {
             way,
             unmarked: unmarked.filter((address) => !stated.includes(address)),
           }).toEqual({ way, unmarked: [] });
-          madeUp += addressesIn(after).length - unmarked.length;
+          marked += addressesIn(after).length - unmarked.length;
         }
         design = results[n % results.length] ?? design;
       }
     }),
     { numRuns: 30 },
   );
-  expect(madeUp).toBeGreaterThan(100);
+  expect(marked).toBeGreaterThan(100);
 });
