@@ -1,5 +1,6 @@
 import { remove } from '../../design/commands/elements/remove.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
+import { clusterOfOwnMembers, usesOwnMembers } from '../../design/graph/witness.ts';
 import { canonicalIp } from '../../design/model/network/ip.ts';
 import { endpointLocationIds } from '../../design/model/load-balancing/outside-balancer.ts';
 import {
@@ -82,7 +83,7 @@ export function withAddedElements(
   const ends = new Set([...there, ...endpoints.map(({ id }) => id)]);
   const etcdClusters = withAddedEtcdMembers(now.etcdClusters, goal.etcdClusters, ids);
   for (const { id } of etcdClusters) ends.add(id);
-  return {
+  const added = {
     ...now,
     hosts: appendByIds(now.hosts, goal.hosts, hosts),
     components,
@@ -103,6 +104,31 @@ export function withAddedElements(
       ...temporaryLinks(now, goal, ids),
     ],
   };
+  // kubeadm gives a joining master the endpoint list of the others, until `switchToOwnMembers`.
+  const own = clusterOfOwnMembers(indexTopology(goal));
+  const shared = etcdClusters.find(
+    ({ id, placement }) => id === own?.id && placement === 'external',
+  );
+  return shared === undefined || usesOwnMembers(indexTopology(now))
+    ? added
+    : withEtcdLinksToCluster(added, shared, (link) => !now.links.includes(link));
+}
+
+/** Points the masters' links to etcd, or those that `isMeant` selects, at the whole cluster. */
+export function withEtcdLinksToCluster(
+  design: Topology,
+  { id: to }: EtcdCluster,
+  isMeant: (link: Link) => boolean = () => true,
+): Topology {
+  const isMoved = (link: Link): boolean => link.kind === 'stores-in' && isMeant(link);
+  const linked = new Set(design.links.flatMap((link) => (link.to === to ? link.from : [])));
+  const links = design.links.flatMap((link) => {
+    if (!isMoved(link) || link.to === to) return link;
+    if (linked.has(link.from)) return [];
+    linked.add(link.from);
+    return { ...link, to };
+  });
+  return { ...design, links };
 }
 
 /**

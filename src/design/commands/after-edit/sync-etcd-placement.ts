@@ -40,7 +40,7 @@ export function syncEtcdPlacement(before: Topology, after: Topology, { type }: C
 }
 
 /** How many members share a host with a master. Undefined without members or masters. */
-function membersOnMasters(
+export function membersOnMasters(
   { components }: Topology,
   cluster: EtcdCluster,
 ): 'none' | 'some' | 'all' | undefined {
@@ -89,7 +89,7 @@ function withStackedEtcd(topology: Topology, cluster: EtcdCluster): Topology {
   return withPlacement({ ...topology, links }, cluster, 'stacked');
 }
 
-function withPlacement(
+export function withPlacement(
   topology: Topology,
   cluster: EtcdCluster,
   placement: EtcdCluster['placement'],

@@ -1,17 +1,22 @@
 import type { TopologyIndex } from '../../graph/topology-index.ts';
+import { clusterOfOwnMembers } from '../../graph/witness.ts';
 import { componentKinds, type Component } from '../../model/topology.ts';
 
 /**
  * Returns the components on the same host that are added and removed together with `component`: a
  * master, its stacked etcd member, and any kind that runs on all masters and nowhere else. Empty
  * unless `component` is a master or stacked member, so a new load balancer never adds a master.
+ * An external member that only its own master uses counts as stacked.
  */
 export function coupledComponentsOf(
   index: TopologyIndex,
   component: Component,
 ): readonly Component[] {
-  const isStacked = ({ id }: Component): boolean =>
-    index.clusterOfMember.get(id)?.placement === 'stacked';
+  const isStacked = ({ id }: Component): boolean => {
+    const cluster = index.clusterOfMember.get(id);
+    if (cluster === undefined) return false;
+    return cluster.placement === 'stacked' || cluster === clusterOfOwnMembers(index);
+  };
   const there = index.componentsOnHost.get(component.host) ?? [];
   const hasMaster = there.some(({ kind }) => kind === 'control-plane');
   if (!hasMaster || (component.kind !== 'control-plane' && !isStacked(component))) return [];

@@ -1,4 +1,5 @@
 import { backendsOf, type TopologyIndex } from '../../graph/topology-index.ts';
+import { clusterOfOwnMembers, ownMemberOf } from '../../graph/witness.ts';
 import { hasHolders } from '../../model/schema/endpoint-traits.ts';
 import type { LoadBalancer, Endpoint } from '../../model/topology.ts';
 import { DesignDraft } from '../draft.ts';
@@ -8,9 +9,15 @@ import { addComponentToHost } from './grow.ts';
 /** This file adds the missing etcd members and links without which the API cannot work. */
 
 /**
- * Returns the hosts of the masters that lack a stacked etcd member. Empty if any etcd is external.
+ * Returns the hosts of the masters that need their own etcd member and have none. Empty if the
+ * masters can use external etcd on other hosts.
  */
 export function masterHostsWithoutEtcd(index: TopologyIndex): readonly string[] {
+  const own = clusterOfOwnMembers(index);
+  if (own !== undefined) {
+    const bare = index.controlPlanes.filter((master) => !ownMemberOf(index, master, own));
+    return [...new Set(bare.map(({ host }) => host))];
+  }
   const isStacked = index.topology.etcdClusters.every(({ placement }) => placement === 'stacked');
   return isStacked ? [...new Set(mastersWithoutEtcd(index).map(({ host }) => host))] : [];
 }
@@ -22,8 +29,10 @@ export function giveMastersEtcd(draft: DesignDraft): void {
     ({ placement, members }) => placement === 'external' && members.length > 0,
   );
   if (external === undefined) return;
-  for (const { id } of mastersWithoutEtcd(draft.index)) {
-    draft.run({ type: 'connect', from: id, to: external.id });
+  const own = clusterOfOwnMembers(draft.index);
+  for (const master of mastersWithoutEtcd(draft.index)) {
+    const target = (own && ownMemberOf(draft.index, master, own)) ?? external;
+    draft.run({ type: 'connect', from: master.id, to: target.id });
   }
 }
 

@@ -21,6 +21,8 @@ export const connectionTexts = localizedTexts({
   stacked:
     'In the stacked cluster {cluster}, each master uses only the etcd member on its own host. Drop an etcd member on the master’s host instead.',
   ownMember: '{from} uses the stacked etcd member on its own host. Remove that member first.',
+  oneList:
+    'kubeadm has one etcd endpoint list for all masters, and each uses only its own member now. To make all masters use all members, connect {from} to {cluster}.',
   otherCluster:
     '{from} already stores its data in {cluster}, and an API server has only one etcd cluster. Remove that link first.',
   strayMember: 'The etcd member {to} has no cluster. Remove it and drop a new one on its host.',

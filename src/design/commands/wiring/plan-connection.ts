@@ -1,3 +1,4 @@
+import { clusterOfOwnMembers, ownMemberOf } from '../../graph/witness.ts';
 import { nameInText } from '../../graph/name-of.ts';
 import { etcdAccessOf, indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
 import { message, type Localized, type Message, type MessageData } from '../../model/message.ts';
@@ -173,6 +174,12 @@ function planEtcdLink(index: TopologyIndex, from: ControlPlane, to: End): Connec
       to: nameInText(index, to.id),
     });
   }
+  const isOtherMember = to.id !== cluster.id && to.id !== ownMemberOf(index, from, cluster)?.id;
+  if (isOtherMember && clusterOfOwnMembers(index) === cluster)
+    return refuseThisPair(texts.oneList, {
+      from: nameInText(index, from.id),
+      cluster: cluster.name,
+    });
   return acceptPlan({ kind: 'link', link: { kind: 'stores-in', from: from.id, to: to.id } });
 }
 

@@ -1,11 +1,8 @@
 import type { TopologyIndex } from '../../../graph/topology-index.ts';
 import { isPlainKubeadm } from '../../../model/control-plane/installer.ts';
 import { message } from '../../../model/message.ts';
-import {
-  clusterMembersOf,
-  mastersWithoutEtcd,
-  placementPatch,
-} from '../../after-edit/sync-etcd-placement.ts';
+import { clusterMembersOf } from '../../after-edit/sync-etcd-placement.ts';
+import { linkMastersToOwnMembers } from '../../layers/witness.ts';
 import type { Offer } from '../offer.ts';
 
 const label = { en: 'Keep the etcd-only {count|host|hosts} (external etcd)' };
@@ -26,11 +23,7 @@ export function* keepWitnessOffers(index: TopologyIndex): Iterable<Offer> {
       id: `keep-witness:${cluster.id}`,
       label: message(label, { count }),
       onRequest: true,
-      edit: (draft) => {
-        draft.patch('etcdClusters', cluster.id, placementPatch(cluster, 'external'));
-        for (const { id } of mastersWithoutEtcd(draft.index))
-          draft.run({ type: 'connect', from: id, to: cluster.id });
-      },
+      edit: (draft) => linkMastersToOwnMembers(draft, cluster),
     };
   }
 }
