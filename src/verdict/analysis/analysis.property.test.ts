@@ -178,7 +178,11 @@ describe('locations that are disconnected from each other', () => {
           );
           for (const state of states) {
             for (const client of state.hosts) {
-              const naive = naiveStateForClient(topology, new Set(failed), { client, reaches });
+              const naive = naiveStateForClient(topology, new Set(failed), {
+                client,
+                reaches,
+                leaderPlaces: cuts.flat(),
+              });
               const share = Number(naive.share.toFixed(12));
               expect(comparableState(state)).toEqual({ ...naive, share });
             }

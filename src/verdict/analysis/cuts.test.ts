@@ -3,7 +3,7 @@ import { topology, type TopologyBuilder } from '../../testing/topology-builder.t
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { evaluateScenario } from './evaluate.ts';
 import { connectivityOf } from './structure/reach.ts';
-import type { SideState } from './verdict.ts';
+import type { Scenario, SideState } from './verdict.ts';
 
 const statesAfterCuts = (builder: TopologyBuilder, ...cuts: string[][]): readonly SideState[] =>
   evaluateScenario(indexTopology(builder.build()), { failed: [], cuts });
@@ -44,41 +44,39 @@ describe('an isolated location', () => {
 });
 
 describe('two disconnected locations', () => {
-  it('both keep the API if each reaches the rest', () => {
+  it('leave the etcd leader in the first, and the members of the second without one', () => {
     const one = topology()
       .zones(3)
       .stacked(3)
       .loadBalancers(2, { in: ['zone-c'] })
       .vip('');
-    const states = statesAfterCuts(one, ['zone-a', 'zone-b']);
-    // e3 is the leader and reaches e1 and e2.
-    expect(states.map(({ hosts, api, cause }) => [hosts[0], api, cause])).toEqual([
-      ['host-m1', 'available', null],
-      ['host-m2', 'available', null],
-      ['host-m3', 'available', null],
-    ]);
-    expect(states.map(({ usableControlPlanes }) => usableControlPlanes)).toEqual([
-      ['m1', 'm2', 'm3'],
-      ['m1', 'm2', 'm3'],
-      ['m1', 'm2', 'm3'],
-    ]);
+    const seen = (scenario: Omit<Scenario, 'failed'>) =>
+      evaluateScenario(indexTopology(one.build()), { failed: [], ...scenario }).map(
+        ({ api, usableControlPlanes }) => `${api} ${usableControlPlanes.join()}`,
+      );
+    expect(new Set(seen({ cuts: [['zone-a', 'zone-b']] }))).toEqual(new Set(['degraded m1,m3']));
+    expect(new Set(seen({ cuts: [['zone-b', 'zone-a']] }))).toEqual(new Set(['degraded m2,m3']));
+    expect(new Set(seen({ cuts: [['zone-a', 'zone-b']], leaderIn: 'zone-c' }))).toEqual(
+      new Set(['available m1,m2,m3']),
+    );
   });
 
-  it('keep the quorum if everybody reaches the leader', () => {
+  it('fail the requests that masters send to a member without a leader', () => {
     const external = topology().zones(3).controlPlanes(3).externalEtcd(3).loadBalancers(1).vip('');
     const [state] = statesAfterCuts(external, ['host-e1', 'host-e2']);
     expect(state).toMatchObject({
-      api: 'available',
-      etcd: [{ up: 3, quorum: true }],
+      api: 'partial',
+      etcd: [{ up: 2, quorum: true, split: { leader: 'host-e1', leaderless: ['host-e2'] } }],
       usableControlPlanes: ['m1', 'm2', 'm3'],
     });
+    expect(state?.failingShare).toBeCloseTo(1 / 3);
   });
 
   it('reduce the quorum to those that reach the leader', () => {
     const four = topology().zones(4).stacked(4).loadBalancers(1).vip('');
-    // e1 and e2 each reach two others, but not each other. e3 and e4 reach all.
+    // e1 stays the leader, although e3 and e4 reach all.
     expect(statesAfterCuts(four, ['zone-a', 'zone-b'])[0]?.etcd).toMatchObject([
-      { up: 4, quorum: true },
+      { up: 3, quorum: true },
     ]);
     // Two pairs that are connected only through a host without a member, so no member reaches three
     // of four.
@@ -156,9 +154,9 @@ describe('two disconnected locations', () => {
     const kubeVip = topology().zones(3).stacked(3).kubeVip('');
     const states = statesAfterCuts(kubeVip, ['zone-a', 'zone-b']);
     expect(states.map(({ api, vipHolders }) => [api, vipHolders[0]?.holder])).toEqual([
-      ['available', 'm1'],
+      ['degraded', 'm1'],
       ['unavailable', null],
-      ['available', 'm1'],
+      ['degraded', 'm1'],
     ]);
   });
 });

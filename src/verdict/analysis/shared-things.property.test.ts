@@ -99,7 +99,7 @@ it('agrees with the naive evaluator on cuts, for a client on any host', async ()
             const { api, up, usable } = naiveStateForClient(
               topology,
               new Set([...failed, ...diskless]),
-              { client, reaches },
+              { client, reaches, leaderPlaces: cuts.flat() },
             );
             expect([state.api, state.up, state.usableControlPlanes]).toEqual([api, up, usable]);
           }

@@ -34,7 +34,7 @@ export function evaluateApiEndpoints(
   topology: Topology,
   failed: ReadonlySet<string>,
   { client, reaches, clientReaches, sees, domainDead, within, hostUp, componentUp, hostOf }: Living,
-  { masters, apiserverUp, usable, writes, answersStale }: Masters,
+  { masters, apiserverUp, usable, failingShare, writes, answersStale }: Masters,
 ): Served[] {
   const { components, failureDomains, endpoints, hosts, links } = topology;
   const balancers = components.filter((component) => component.kind === 'load-balancer');
@@ -84,12 +84,14 @@ export function evaluateApiEndpoints(
     const allStandby = backends.every(({ standby }) => standby);
     const active = checked.filter(({ standby }) => allStandby || !standby);
     const rotation = active.length > 0 ? active : checked;
-    const good = rotation.filter(({ master, uncut }) => uncut && usable(master)).length;
+    const answering = rotation.filter(({ master, uncut }) => uncut && usable(master));
+    const good = answering.length;
+    const answered = answering.reduce((sum, { master }) => sum + 1 - failingShare(master), 0);
     const proxy = onNode || componentUp(balancer.id, 'proxy');
     return {
       finds: proxy && rotation.length > 0,
       serves: proxy && good > 0,
-      share: proxy && good > 0 ? 1 - good / rotation.length : 0,
+      share: proxy && good > 0 ? 1 - answered / rotation.length : 0,
       stale:
         proxy && good === 0 && rotation.some(({ master, uncut }) => uncut && answersStale(master)),
       masters: backends
@@ -122,7 +124,7 @@ export function evaluateApiEndpoints(
     const good = master !== undefined && usable(master);
     return {
       serves: good,
-      share: 0,
+      share: good ? failingShare(master) : 0,
       stale: !good && master !== undefined && answersStale(master),
       masters: good ? [master.id] : [],
     };
@@ -285,8 +287,9 @@ export function evaluateApiEndpoints(
           )
         : able[0];
       if (holder === undefined || !clientReaches(hostOf(holder))) return nobody;
+      const serving = masters.find((each) => each.id === holder && writes(each));
+      const served = { serves: serving !== undefined, share: serving ? failingShare(serving) : 0 };
       if (stays) {
-        const serves = masters.some((each) => each.id === holder && writes(each));
         const working = masters.filter(
           (each) =>
             writes(each) &&
@@ -294,13 +297,13 @@ export function evaluateApiEndpoints(
             !failed.has(`${each.id}:kube-vip`) &&
             endpoint.members.includes(each.id),
         );
-        return { ...nobody, up: true, serves, holder, masters: working.map(({ id }) => id) };
+        return { ...nobody, ...served, up: true, holder, masters: working.map(({ id }) => id) };
       }
       const reached = able.filter((id) => clientReaches(hostOf(id)));
       return {
         ...nobody,
+        ...served,
         up: true,
-        serves: true,
         holder,
         spare: reached.length > 1,
         masters: reached,

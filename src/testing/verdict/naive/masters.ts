@@ -8,7 +8,7 @@ export type Masters = ReturnType<typeof naiveControlPlaneModel>;
 export function naiveControlPlaneModel(
   topology: Topology,
   failed: ReadonlySet<string>,
-  { reaches, sees, componentUp, hostOf }: Living,
+  { reaches, sees, within, componentUp, hostOf, leaderPlaces }: Living,
 ) {
   const { components, etcdClusters, links } = topology;
   const isEmbedded =
@@ -21,11 +21,14 @@ export function naiveControlPlaneModel(
     const live = voters.filter((id) => componentUp(id));
     const votersReachedBy = (leader: string): string[] =>
       live.filter((id) => reaches(hostOf(leader), hostOf(id)));
-    const most = Math.max(0, ...live.map((id) => votersReachedBy(id).length));
-    const leader = live.find((id) => votersReachedBy(id).length === most);
-    return leader !== undefined && most >= Math.floor(voters.length / 2) + 1
-      ? votersReachedBy(leader)
-      : [];
+    const able = live.filter((id) => 2 * votersReachedBy(id).length > voters.length);
+    const [leader] = [
+      ...leaderPlaces.flatMap((place) =>
+        able.filter((id) => hostOf(id) === place || within(hostOf(id), place)),
+      ),
+      ...able,
+    ];
+    return leader === undefined ? [] : votersReachedBy(leader);
   };
   const hasQuorum = (cluster: Topology['etcdClusters'][number]): boolean =>
     votersInQuorum(cluster).some((id) => sees(hostOf(id)));
@@ -60,19 +63,21 @@ export function naiveControlPlaneModel(
   };
   const masters = components.filter((component) => component.kind === 'control-plane');
   const apiserverUp = (id: string): boolean => componentUp(id, 'kube-apiserver');
-  const isMasterUsable = (master: ControlPlane): boolean => {
+  /** The share of a master's requests that go to members without a leader. 1 if it reaches none. */
+  const failingShareOf = (master: ControlPlane): number => {
     const access = etcdAccessOf(master);
-    return (
-      access !== undefined &&
-      apiserverUp(master.id) &&
-      access.routes.some(
-        ({ member, link }) =>
-          votersInQuorum(access.cluster).includes(member) &&
-          reaches(master.host, hostOf(member)) &&
-          !failed.has(link),
-      )
+    if (access === undefined) return 1;
+    const reached = votersOf(access.cluster).filter(
+      (id) =>
+        componentUp(id) &&
+        reaches(master.host, hostOf(id)) &&
+        access.routes.some(({ member, link }) => member === id && !failed.has(link)),
     );
+    const leaderless = reached.filter((id) => !votersInQuorum(access.cluster).includes(id));
+    return reached.length === 0 ? 1 : leaderless.length / reached.length;
   };
+  const isMasterUsable = (master: ControlPlane): boolean =>
+    apiserverUp(master.id) && failingShareOf(master) <= 1 / 2;
   const isOutOfSpace = ({ id }: { id: string }): boolean => failed.has(`${id}:space`);
   /** Whether the master can write to etcd, which leader election needs to renew leases. */
   const canWriteToEtcd = (master: ControlPlane): boolean => {
@@ -91,6 +96,7 @@ export function naiveControlPlaneModel(
     accessOf: etcdAccessOf,
     apiserverUp,
     usable: isMasterUsable,
+    failingShare: failingShareOf,
     full: isOutOfSpace,
     writes: canWriteToEtcd,
     answersStale: canServeStaleReads,

@@ -19,6 +19,7 @@ export type FailureReason =
   | 'space'
   | 'writes'
   | 'quorum'
+  | 'leader'
   | 'store'
   | 'backends'
   | 'holder'

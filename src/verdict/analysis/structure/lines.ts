@@ -56,7 +56,8 @@ export function isRouteBroken(
   );
 }
 
-function placesAround(index: TopologyIndex, id: string): Set<string> {
+/** The ids of a host or domain, and of all domains around it. */
+export function placesAround(index: TopologyIndex, id: string): Set<string> {
   const chain = domainChain(index, index.hosts.get(id)?.failureDomain ?? id);
   return new Set([id, ...chain.map((each) => each.id)]);
 }

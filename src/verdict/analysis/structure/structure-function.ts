@@ -194,6 +194,7 @@ export class StructureFunction {
   #spreadRequests(plan: BalancerPlan, at: number, from: number, to: number): boolean {
     let size = 0;
     let good = 0;
+    let failing = 0;
     let stale: 0 | 1 = 0;
     for (let i = from; i < to; i += 1) {
       if (plan.checks === 'nothing') size += 1;
@@ -202,6 +203,7 @@ export class StructureFunction {
       if (this.usable[position] === 1) {
         if (plan.checks !== 'nothing') size += 1;
         good += 1;
+        failing += this.#masterShare(position);
       } else if (plan.checks !== 'readyz') {
         const master = this.structure.masters[position]!;
         if (this.dead[master.apiserver] !== 0) continue;
@@ -211,7 +213,7 @@ export class StructureFunction {
     }
     if (good > 0) {
       this.balancerServes[at] = 1;
-      this.balancerShare[at] = (size - good) / size;
+      this.balancerShare[at] = (size - good + failing) / size;
     } else this.balancerStale[at] = stale;
     return size > 0;
   }
@@ -303,6 +305,7 @@ export class StructureFunction {
       this.holder[at] = i;
       this.endpointTargetUp[at] = 1;
       this.endpointTargetServes[at] = serves ? 1 : 0;
+      this.endpointTargetShare[at] = serves ? this.#targetShare(target) : 0;
       return;
     }
   }
@@ -328,10 +331,10 @@ export class StructureFunction {
     let unready = 0;
     for (let i = 0; i < targets.length; i += 1) {
       const target = targets[i]!;
-      const { balancer, master, link } = target;
+      const { master, link } = target;
       if (this.targetServes(target)) {
         size += 1;
-        if (balancer >= 0) failing += this.balancerShare[balancer]!;
+        failing += this.#targetShare(target);
       } else if (checksPort && master >= 0 && this.isUp(link)) {
         if (this.isUp(this.structure.masters[master]!.apiserver)) unready += 1;
       }
@@ -358,7 +361,7 @@ export class StructureFunction {
       if (!accepts) continue;
       if (this.targetServes(target)) {
         serving += 1;
-        if (balancer >= 0) failing += this.balancerShare[balancer]!;
+        failing += this.#targetShare(target);
         continue;
       }
       if (!checksReadyz) unready += 1;
@@ -370,6 +373,15 @@ export class StructureFunction {
       this.endpointTargetServes[at] = 1;
       this.endpointTargetShare[at] = (failing + unready) / (serving + unready);
     } else this.endpointTargetStale[at] = stale;
+  }
+
+  /** The share of requests that fail at a target that serves. */
+  #targetShare({ balancer, master }: TargetPlan): number {
+    return balancer >= 0 ? this.balancerShare[balancer]! : this.#masterShare(master);
+  }
+
+  #masterShare(at: number): number {
+    return this.structure.masters[at]!.failingShare ?? 0;
   }
 
   /** Whether the target accepts connections. A load balancer does so even without a master. */

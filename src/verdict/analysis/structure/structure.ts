@@ -38,6 +38,8 @@ export interface MasterPlan {
   /** Position in {@link Structure.clusters}, or -1 without etcd. */
   readonly cluster: number;
   readonly routes: readonly EtcdRoute[];
+  /** During a cut: the share of its requests that go to voters without a leader, and fail. */
+  readonly failingShare?: number;
   /**
    * The unit number of kube-controller-manager. Like kube-scheduler, it uses the API server on its
    * own host (k/k PR 94398).
