@@ -2,10 +2,18 @@ import { durationText } from '../verdict/analysis/duration-text.ts';
 import { explainScenarioSteps } from '../verdict/analysis/scenario/explain-scenario.ts';
 import { scenarioStepClause } from '../verdict/analysis/scenario/explain/scenario-step-clause.ts';
 import { nameMessage } from '../verdict/analysis/scenario/explain/names.ts';
-import type { AddressMove, SideReport } from '../verdict/analysis/scenario/scenario-report.ts';
+import type {
+  AddressMove,
+  PlayedScenario,
+  SideReport,
+} from '../verdict/analysis/scenario/scenario-report.ts';
+import { scenarioAfter } from '../verdict/analysis/scenario/scenario-steps.ts';
+import { cutLinkHeadlineOf } from '../verdict/analysis/scenario/tell-failure.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import { localizedTexts, message, type Language, type Message } from '../design/model/message.ts';
 import { heading, listBlock, type BlockPart } from './blocks/block.ts';
+import { asSentences } from '../verdict/statement/statement.ts';
+import { joinSentences } from './blocks/inline.ts';
 import { printMarkdown } from './blocks/print-markdown.ts';
 
 /** The most scenario steps in one report, because every step must be simulated. */
@@ -20,6 +28,7 @@ const texts = localizedTexts({
   step: '{number}. {what}',
   moves: '{endpoint}: from {from} to {to} in {time}. {why}.',
   taken: '{endpoint}: {to} takes over in {time}. {why}.',
+  both: '{endpoint}: {to} also takes it in {time}. {why}.',
   lost: '{endpoint} no longer answers. {why}.',
   interrupted: '{time}: {what}.',
 });
@@ -51,12 +60,24 @@ export function savedScenarioBlocks(index: TopologyIndex, place: keyof typeof le
           ofStep,
           message(texts.step, { number: at + 1, what: scenarioStepClause(index, step) }),
         ),
-        reports[at]?.sides.map((side) => partitionSideBlocks(index, side)),
+        reports[at] &&
+          stepBlocks(index, {
+            scenario: scenarioAfter(shown.slice(0, at + 1)),
+            report: reports[at],
+          }),
       ]),
       more > 0 && message(texts.more, { count: more }),
     ];
   });
   return told.length > 0 && [heading(ofTitle, texts.title), texts.model, told];
+}
+
+function stepBlocks(index: TopologyIndex, played: PlayedScenario): BlockPart {
+  const cut = cutLinkHeadlineOf(index, played);
+  return [
+    cut && joinSentences(asSentences([cut.result]), cut.note ?? false, cut.advice ?? false),
+    played.report.sides.map((side) => partitionSideBlocks(index, side)),
+  ];
 }
 
 function partitionSideBlocks(index: TopologyIndex, side: SideReport): BlockPart {
@@ -73,11 +94,12 @@ function partitionSideBlocks(index: TopologyIndex, side: SideReport): BlockPart 
 
 function describeVipMove(
   index: TopologyIndex,
-  { endpoint, from, to, takes, why }: AddressMove,
+  { endpoint, from, to, isHeldByBoth, takes, why }: AddressMove,
 ): Message {
   const said = { endpoint: nameMessage(index, endpoint), why };
   if (to === null || takes === null) return message(texts.lost, said);
   const taken = { ...said, to: nameMessage(index, to), time: durationText(takes) };
+  if (isHeldByBoth) return message(texts.both, taken);
   return from === null
     ? message(texts.taken, taken)
     : message(texts.moves, { ...taken, from: nameMessage(index, from) });

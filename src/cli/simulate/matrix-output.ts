@@ -1,6 +1,7 @@
 import { describeClientCaveat } from '../../verdict/statement/say-failure.ts';
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
 import { failureEventName } from '../../verdict/analysis/exact/describe-event.ts';
+import { linkName } from '../../verdict/analysis/scenario/cut-links.ts';
 import {
   failureMatrix,
   type FailureMatrix,
@@ -74,12 +75,14 @@ function failureMatrixJson(
   return {
     condition: conditionJson(index, language),
     intact: outcomeJson(index, intact),
-    rows: rows.map(({ id, how, seenFrom, outcome: result }) => ({
-      kind: failureTargetKind(index, id),
+    rows: rows.map(({ id, how, link, leaderIn, seenFrom, places, outcome: result }) => ({
+      kind: link ? 'zone-link' : failureTargetKind(index, id),
       id,
-      name: renderMessage(failureEventName(index, id), language),
+      name: renderMessage(link ? linkName(index, link) : failureEventName(index, id), language),
       how,
+      ...(link && { leaderIn: leaderIn === undefined ? null : printedName(index, leaderIn) }),
       seenFrom,
+      ...(places && { places: places.map((each) => printedName(index, each)) }),
       ...outcomeJson(index, result),
     })),
   };

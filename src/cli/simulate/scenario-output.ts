@@ -9,6 +9,7 @@ import type {
   PlayedScenario,
 } from '../../verdict/analysis/scenario/scenario-report.ts';
 import {
+  cutLinkHeadlineOf,
   isApiWorkingOn,
   describeHangingRequests,
   headlineDetails,
@@ -33,6 +34,8 @@ const texts = localizedTexts({
   appears: '{to} takes {endpoint} in {time}: {why}',
   justMoves: '{endpoint} moves from {from} to {to} in {time}.',
   justAppears: '{to} takes {endpoint} in {time}.',
+  both: '{to} also takes {endpoint} in {time}: {why}',
+  justBoth: '{to} also takes {endpoint} in {time}.',
   headline: '{result}. {details}',
   lost: '{endpoint} was on {from}, and no longer answers: {why}',
   stuck: '{endpoint} should move from {from} to {to}, but does not: {why}',
@@ -84,7 +87,7 @@ export function scenarioText(
     return printTerminal(
       [
         told,
-        conditionalHeadline(index, played),
+        headlineBeyondSides(index, played),
         describeClientCaveat(index),
         optimisticResultLine(other),
       ],
@@ -140,14 +143,16 @@ export function scenarioBlocks(
 }
 
 /**
- * A headline with its condition, if the API survives the scenario only with some answers to the
- * open questions.
+ * The headline, if it says more than the sides do: that of a cut link, or one with a condition
+ * because the API survives only with some answers to the open questions.
  */
-export function conditionalHeadline(index: TopologyIndex, played: PlayedScenario): BlockPart {
-  const said = played.report.api === 'unavailable' ? undefined : summariseFailure(index, played);
-  return said?.colour === 'amber'
-    ? message(texts.headline, { result: said.result, details: said.what })
-    : undefined;
+export function headlineBeyondSides(index: TopologyIndex, played: PlayedScenario): BlockPart {
+  const isCutLink = cutLinkHeadlineOf(index, played) !== undefined;
+  const said =
+    isCutLink || played.report.api !== 'unavailable' ? summariseFailure(index, played) : undefined;
+  if (said === undefined || !(isCutLink || said.colour === 'amber')) return undefined;
+  const details = isCutLink ? headlineDetails({ ...said, effect: undefined }) : said.what;
+  return message(texts.headline, { result: said.result, details });
 }
 
 function optimisticResultLine(other: OtherResult | undefined): BlockPart {
@@ -158,10 +163,10 @@ function optimisticResultLine(other: OtherResult | undefined): BlockPart {
 
 function describeVipMove(index: TopologyIndex, move: AddressMove, isVerbose: boolean): Message {
   const { endpoint, from, to, takes, why } = move;
-  const [moved, appears] = isVerbose
-    ? [texts.moves, texts.appears]
-    : [texts.justMoves, texts.justAppears];
-  const moves = takes === null ? texts.stuck : moved;
+  const [moved, both, appears] = isVerbose
+    ? [texts.moves, texts.both, texts.appears]
+    : [texts.justMoves, texts.justBoth, texts.justAppears];
+  const moves = takes === null ? texts.stuck : move.isHeldByBoth ? both : moved;
   const text = to === null ? texts.lost : from === null ? appears : moves;
   return message(text, {
     endpoint: printedName(index, endpoint),

@@ -29,8 +29,12 @@ export function beginSimulation(steps: readonly ScenarioStep[] = []): Simulation
 }
 
 /** Starts a simulation in which one element has failed. */
-export function simulationWithFailure(id: string, example?: ExampleOf): Simulation {
-  return { ...beginSimulation([{ action: 'fail', targets: [id] }]), example };
+export function simulationWithFailure(id: string): Simulation {
+  return simulationWithStep({ action: 'fail', targets: [id] });
+}
+
+export function simulationWithStep(step: ScenarioStep, example?: ExampleOf): Simulation {
+  return { ...beginSimulation([step]), example };
 }
 
 /** Loads a saved scenario with all its steps in effect. */

@@ -28,7 +28,7 @@ describe('offeredSlides', () => {
       'One load balancer is lost: the API keeps working',
       'One master is lost: the API keeps working',
       'zone-a is lost: the API keeps working',
-      'zone-a is isolated',
+      'The link between zone-a and zone-b is cut',
       'zone-a and zone-b are lost: the API stops',
     ]);
     expect(defaultSlideIds(slides)).toEqual(slides.map(({ id }) => id));

@@ -23,6 +23,7 @@ const causeTexts = localizedTexts({
     'etcd has lost quorum ({up} of {voters} voters {up|is|are} up, {reached} reachable, {quorumSize} needed)',
   'no-voters': 'etcd has no voting member',
   'no-control-plane': 'no usable master behind the endpoint',
+  leaderless: 'the etcd members here cannot reach the leader, and clients reach no usable master',
   'no-space': 'etcd is out of space (NOSPACE alarm)',
 });
 
@@ -42,6 +43,10 @@ export function describeOutageCause(
   if (isVipHeldButUnusable(state, cause)) return describeUnusableVip(index, state);
   const kept = cause === 'no-control-plane' ? describeVipStuckOnMaster(index, state) : undefined;
   if (kept !== undefined) return kept;
+  const isLeaderless = state.etcd.some(({ split }) =>
+    split?.leaderless?.some((host) => state.up.includes(host)),
+  );
+  if (cause === 'no-control-plane' && isLeaderless) return message(causeTexts.leaderless);
   if (cause !== 'no-quorum') return message(causeTexts[cause]);
   const cluster = clusterWithoutQuorum(index, state);
   if (cluster === undefined) return message(causeTexts['no-voters']);

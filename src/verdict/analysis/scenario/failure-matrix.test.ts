@@ -35,6 +35,8 @@ describe('failureMatrix', () => {
       'zone-b failed anywhere',
       'zone-b isolated inside',
       'zone-b isolated outside',
+      'zone-a,zone-b cut inside',
+      'zone-a,zone-b cut inside',
       ...['host-m1', 'host-m2', 'host-lb1', 'host-lb2'].map((id) => `${id} failed anywhere`),
       ...[
         ...['m1', 'm2'].flatMap((id) => [
@@ -70,16 +72,34 @@ describe('failureMatrix', () => {
       fc.property(withImportedVariants(arbitraryDesign), (document) => {
         const index = indexTopology(document);
         const { rows } = runMatrix(index).matrix;
-        for (const { id, how, seenFrom, outcome } of rows) {
-          const scenario = how === 'failed' ? { failed: [id] } : { failed: [], cuts: [[id]] };
-          const states = evaluateScenario(index, scenario);
-          const { moves: _, ...rest } = outcome;
+        const failures = Map.groupBy(rows, ({ id, how, leaderIn }) => [id, how, leaderIn].join());
+        for (const sides of failures.values()) {
+          const { id, how, link, leaderIn } = sides[0]!;
+          const ends = link && (link[1] === leaderIn ? link.toReversed() : link);
+          const scenario =
+            how === 'failed' ? { failed: [id] } : { failed: [], cuts: [ends ?? [id]] };
           reached(document);
-          expect(states[seenFrom === 'outside' ? 1 : 0]).toMatchObject(rest);
+          expect(evaluateScenario(index, scenario)).toMatchObject(
+            sides.map(({ outcome: { moves: _, ...rest } }) => rest),
+          );
         }
       }),
       { numRuns: 50 },
     );
+  });
+
+  it('has each link between zones with the etcd leader at both ends, seen from each zone', () => {
+    const index = indexOf(topology().zones(3).stacked(3).kubeVip(''));
+    const { rows } = failureMatrixTable(index, runMatrix(index).matrix, 'en');
+    const ofLink = rows.filter(([name]) => name === 'Link zone-a – zone-b');
+    expect(ofLink.map((row) => row.slice(2, 5).join(' | '))).toEqual([
+      'is cut, with the etcd leader in zone-a | zone-a | no redundancy',
+      'is cut, with the etcd leader in zone-a | zone-b | unavailable',
+      'is cut, with the etcd leader in zone-a | zone-c | no redundancy',
+      'is cut, with the etcd leader in zone-b | zone-b | no redundancy',
+      'is cut, with the etcd leader in zone-b | zone-a | unavailable',
+      'is cut, with the etcd leader in zone-b | zone-c | no redundancy',
+    ]);
   });
 
   it('has no rows for workers, however many there are', () => {

@@ -15,6 +15,8 @@ export interface AddressMove {
   readonly endpoint: string;
   readonly from: string | null;
   readonly to: string | null;
+  /** Set if `from` keeps the VIP on another side, so that both hold it. */
+  readonly isHeldByBoth?: true;
   /** Duration of the failover. `null` if no host takes the VIP over automatically. */
   readonly takes: Duration | null;
   /** Explains how `takes` follows from the timers. */

@@ -85,7 +85,10 @@ export function vipFailovers(before: Situation, now: Situation, side: SideState)
       endpoint.kind === 'vip'
         ? vrrpMoveTiming(before, now, endpoint, from, to)
         : mastersVipMoveTiming(now, from, to);
-    return [{ endpoint: endpoint.id, from, to, takes, why }];
+    const move = { endpoint: endpoint.id, from, to, takes, why };
+    const isKept =
+      from !== null && now.sides.some((each) => now.holderOf(each, endpoint.id) === from);
+    return [isKept && to !== null ? { ...move, isHeldByBoth: true } : move];
   });
 }
 

@@ -9,40 +9,38 @@ const texts = localizedTexts({
   elsewhere: 'From everywhere else',
 });
 
-/**
- * Describes the location of clients on a side: the domains or hosts that the cuts name and that are
- * completely on this side, otherwise its hosts. Null if there is only one side.
- */
+/** Describes the location of clients on a side. Null if there is only one side. */
 export function describePartitionSide(now: Situation, side: SideState): Message | null {
   if (now.sides.length <= 1) return null;
-  const hosts = new Set(side.hosts);
-  const named = new Set(
-    [now.scenario.partition, now.scenario.cuts].flatMap((all) => (all ?? []).flat()),
-  );
-  const places = [...named].filter((place) => {
-    const inside = hostsAt(now, place);
-    return inside.length > 0 && inside.every((host) => hosts.has(host));
-  });
-  const whole = places.filter((place) => !places.some((other) => isInside(now, place, other)));
-  const told = new Set(whole.flatMap((place) => hostsAt(now, place)));
-  if (told.size === hosts.size)
-    return message(texts.places, { places: nameListMessage(now.index, whole) });
-  // The last side has the hosts that no cut names. Only that side is called “everywhere else”.
-  const isRest = now.sides.at(-1) === side && whole.length === 0;
-  return isRest
+  const places = placesOfSide(now, side);
+  return places === null
     ? message(texts.elsewhere)
-    : message(texts.places, { places: nameListMessage(now.index, side.hosts) });
+    : message(texts.places, { places: nameListMessage(now.index, places) });
 }
 
-function hostsAt({ index }: Situation, place: string): string[] {
-  if (index.domains.has(place)) return allHostsInDomain(index, place).map(({ id }) => id);
-  return index.hosts.has(place) ? [place] : [];
-}
-
-/** Whether a location is completely inside another, larger one. */
-function isInside(now: Situation, place: string, other: string): boolean {
-  if (place === other) return false;
-  const outer = hostsAt(now, other);
-  const inner = hostsAt(now, place);
-  return inner.length < outer.length && inner.every((host) => outer.includes(host));
+/**
+ * The ids of what a side consists of: the largest of the zones and of the locations that the cuts
+ * name, and then the remaining hosts. Null for the rest that no cut names, unless it is a third site.
+ */
+export function placesOfSide(now: Situation, side: SideState): string[] | null {
+  const { index, scenario, sides } = now;
+  const named = [scenario.partition, scenario.cuts].flatMap((all) => (all ?? []).flat());
+  const zones = index.topology.failureDomains.flatMap(({ id, kind }) =>
+    kind === 'zone' ? id : [],
+  );
+  const candidates = [...new Set([...named, ...zones])].map((id) => ({
+    id,
+    hosts: index.domains.has(id) ? allHostsInDomain(index, id).map((host) => host.id) : [id],
+  }));
+  const left = new Set(side.hosts);
+  const whole = new Set<string>();
+  for (const { id, hosts } of candidates.toSorted((a, b) => b.hosts.length - a.hosts.length)) {
+    if (hosts.length === 0 || !hosts.every((host) => left.has(host))) continue;
+    whole.add(id);
+    for (const host of hosts) left.delete(host);
+  }
+  // The last side has the hosts that no cut names.
+  const isRest = sides.at(-1) === side && !named.some((id) => whole.has(id));
+  if (isRest && (sides.length === 2 || left.size > 0)) return null;
+  return [...candidates.flatMap(({ id }) => (whole.has(id) ? id : [])), ...left];
 }

@@ -130,7 +130,7 @@ function etcdClientTimeouts(before: Situation, now: Situation): Interruption[] {
       timeout,
       idle: ping + timeout,
     }),
-    takes: { min: 0, max: timeout },
+    takes: { min: 0, max: members.some((id) => now.isRunning(id)) ? ping + timeout : timeout },
   }));
 }
 

@@ -1,0 +1,231 @@
+/** The words for a cut link: where the API stops, what the etcd leader changes, and what would help. */
+import { installedEtcdAccess } from '../../../design/graph/embedded-etcd.ts';
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import type { ZoneLink } from '../../../design/graph/zone-links.ts';
+import { installerOf, isPlainKubeadm } from '../../../design/model/control-plane/installer.ts';
+import {
+  localizedTexts,
+  message,
+  type Localized,
+  type Message,
+} from '../../../design/model/message.ts';
+import { groupBy } from '../../../design/model/utils/group-by.ts';
+import { joinWithOr } from '../../../design/model/wording/join-list.ts';
+import { vipHeldTwice } from '../describe-stop.ts';
+import { connectivityOf } from '../structure/reach.ts';
+import type { SideState } from '../verdict.ts';
+import { cutOf, endNamesOf, harmOf, leaderZoneOf, sidesOfCut, zoneIdOfHost } from './cut-links.ts';
+import { nameMessage, namesInSentence } from './explain/names.ts';
+import { failingPercent } from './outcome-texts.ts';
+import type { ScenarioOutcome } from './scenario-report.ts';
+
+const headlines = localizedTexts({
+  keeps: 'The API keeps working',
+  stopsEverywhere: 'The API stops',
+  stops: 'The API stops in {stopped}',
+  mayStop: 'The API can stop in {stopped}',
+  failsEverywhere: 'About {percent}% of API requests fail',
+  fails: 'About {percent}% of API requests fail in {failing}',
+  both: 'The API stops in {stopped}, and about {percent}% of requests fail in {failing}',
+});
+
+const clauses = localizedTexts({
+  keeps: 'the API keeps working',
+  stopsEverywhere: 'the API stops',
+  stops: 'the API stops in {stopped}',
+  mayStop: 'the API can stop in {stopped}',
+  failsEverywhere: 'about {percent}% of API requests fail',
+  fails: 'about {percent}% of API requests fail in {failing}',
+  both: 'the API stops in {stopped}, and about {percent}% of requests fail in {failing}',
+});
+
+/** For another position of the leader. The sentence on the VIP says what a third site gets. */
+const otherClauses = { ...clauses, mayStop: { en: 'both ends keep the API' } };
+
+const texts = localizedTexts({
+  withLeader: '{outcome} (etcd leader in {zone})',
+  cut: 'The link between {a} and {b} is cut',
+  noZone: 'locations without a zone',
+  leader: 'This is with the etcd leader in {zone}.',
+  worstLeader: 'This is the worst case, with the etcd leader in {zone}.',
+  otherLeader: 'With the leader in {zones}, {outcome}.',
+  leaderless: 'The etcd members at one end can be without a leader until the link is restored.',
+  twice: 'Both ends hold the VIP.',
+  twiceFor: 'Both ends hold the VIP, so clients in {zones} can reach the wrong one.',
+  noRerouting: 'Quorate assumes that no traffic is rerouted through {zones}.',
+  ownMembers: 'Fewer requests would fail if each master used only its own etcd member.',
+  separateHosts:
+    'The masters also send requests to the etcd members without a leader. Quorate has no fix for this with etcd on separate hosts.',
+  otherInstaller:
+    'The masters also send requests to the etcd members without a leader. Quorate has no fix for this with {installer}.',
+  dns: 'A DNS name with health checks, instead of the VIP, would help clients in {zones}.',
+});
+
+/** The most zones in which the etcd leader is tried. */
+const mostLeaderZones = 7;
+
+export interface ToldCutLink {
+  /** “The link between A and B is cut” */
+  readonly what: Message;
+  /** “The API stops in B” */
+  readonly result: Message;
+  /** Sentences on the etcd leader, the VIP and the assumed routing. */
+  readonly notes: readonly Message[];
+  /** Sentences on the changes that would help, or on a loss that no change avoids. */
+  readonly advice: readonly Message[];
+}
+
+export function tellCutLink(
+  index: TopologyIndex,
+  link: ZoneLink,
+  report: ScenarioOutcome,
+): ToldCutLink {
+  const sides = report.sides.map(({ state }) => state);
+  const unsure = sides.filter(reachesTwoHolders);
+  const twice = unsure.length === 0 ? texts.twice : texts.twiceFor;
+  return {
+    what: message(texts.cut, endNamesOf(index, link)),
+    result: describeOutcome(headlines, index, sides),
+    notes: [
+      ...describeLeader(index, link, sides),
+      ...(report.heldTwice.length > 0 ? [message(twice, { zones: zoneNames(index, unsure) })] : []),
+      ...describeRouting(index, link, sides),
+    ],
+    advice: [...adviseOnMembers(index, sides), ...adviseOnVip(index, link, sides)],
+  };
+}
+
+/** The outcome as a part of a sentence: “the API stops in B”. */
+export function cutOutcomeClause(index: TopologyIndex, sides: readonly SideState[]): Message {
+  return describeOutcome(clauses, index, sides);
+}
+
+/** {@link cutOutcomeClause} for a table, with the zone of the etcd leader if that matters. */
+export function cutOutcomeCell(index: TopologyIndex, sides: readonly SideState[]): Message {
+  const [outcome, leader] = [cutOutcomeClause(index, sides), leaderZoneOf(index, sides)];
+  return leader === undefined || harmOf(sides) === 0
+    ? outcome
+    : message(texts.withLeader, { outcome, zone: nameMessage(index, leader) });
+}
+
+/** Such clients get what the holder gets at which their route ends. The model takes the worst case. */
+function reachesTwoHolders(side: SideState): boolean {
+  return side.api === 'unavailable' && vipHeldTwice(side) !== undefined;
+}
+
+function describeOutcome(
+  words: Readonly<Record<keyof typeof headlines, Localized>>,
+  index: TopologyIndex,
+  sides: readonly SideState[],
+): Message {
+  const down = sides.filter(({ api }) => api === 'unavailable');
+  if (down.length === sides.length) return message(words.stopsEverywhere);
+  const stopped = down.filter((side) => !reachesTwoHolders(side));
+  const failing = sides.filter(({ api }) => api === 'partial');
+  const stops = { stopped: zoneNames(index, stopped.length > 0 ? stopped : down) };
+  if (failing.length === 0) {
+    if (down.length === 0) return message(words.keeps);
+    return message(stopped.length > 0 ? words.stops : words.mayStop, stops);
+  }
+  const percent = failingPercent(Math.max(...failing.map(({ failingShare }) => failingShare)));
+  const fails = { percent, failing: zoneNames(index, failing) };
+  if (failing.length === sides.length) return message(words.failsEverywhere, fails);
+  return stopped.length > 0
+    ? message(words.both, { ...stops, ...fails })
+    : message(words.fails, fails);
+}
+
+function zoneIds(index: TopologyIndex, hosts: readonly string[]): string[] {
+  const zones = new Set(hosts.map((host) => zoneIdOfHost(index, host)));
+  return index.topology.failureDomains.flatMap(({ id }) => (zones.has(id) ? id : []));
+}
+
+function zoneNames(index: TopologyIndex, sides: readonly SideState[]): Message {
+  const zones = zoneIds(
+    index,
+    sides.flatMap(({ hosts }) => hosts),
+  );
+  return zones.length > 0 ? namesInSentence(index, zones) : message(texts.noZone);
+}
+
+function describeLeader(
+  index: TopologyIndex,
+  link: ZoneLink,
+  sides: readonly SideState[],
+): Message[] {
+  const zone = leaderZoneOf(index, sides);
+  if (zone === undefined) return [];
+  const withMembers = zoneIds(
+    index,
+    index.etcdMembers.map(({ host }) => host),
+  );
+  const own = JSON.stringify(describeOutcome(otherClauses, index, sides));
+  const others = [...new Set([...link, ...withMembers])]
+    .slice(0, mostLeaderZones)
+    .filter((id) => id !== zone)
+    .map((id) => {
+      const there = sidesOfCut(index, link, id);
+      return { id, harm: harmOf(there), outcome: describeOutcome(otherClauses, index, there) };
+    })
+    .filter(({ outcome }) => JSON.stringify(outcome) !== own);
+  if (others.length === 0) return [message(texts.leaderless)];
+  const isWorst = others.every(({ harm }) => harm <= harmOf(sides));
+  return [
+    message(isWorst ? texts.worstLeader : texts.leader, { zone: nameMessage(index, zone) }),
+    ...[...groupBy(others, ({ outcome }) => JSON.stringify(outcome)).values()].map((alike) =>
+      message(texts.otherLeader, {
+        zones: joinWithOr(alike.map(({ id }) => nameMessage(index, id))),
+        outcome: alike[0].outcome,
+      }),
+    ),
+  ];
+}
+
+function describeRouting(
+  index: TopologyIndex,
+  link: ZoneLink,
+  sides: readonly SideState[],
+): Message[] {
+  const { reaches } = connectivityOf(index, cutOf(link));
+  const between = sides.filter((_, at) => sides.every((__, other) => reaches(at, other)));
+  const zones = zoneIds(
+    index,
+    between.flatMap(({ hosts }) => hosts),
+  ).filter((id) => index.domains.get(id)?.through === undefined);
+  return zones.length === 0
+    ? []
+    : [message(texts.noRerouting, { zones: namesInSentence(index, zones) })];
+}
+
+function adviseOnMembers(index: TopologyIndex, sides: readonly SideState[]): Message[] {
+  const { controlPlanes, etcdMembers, topology } = index;
+  const usesSeveral = controlPlanes.some(
+    (master) => (installedEtcdAccess(index, master)?.members.length ?? 0) > 1,
+  );
+  if (!usesSeveral || leaderZoneOf(index, sides) === undefined) return [];
+  const withMember = new Set(etcdMembers.map(({ host }) => host));
+  const hasOwn = controlPlanes.every(({ host }) => withMember.has(host));
+  if (hasOwn && isPlainKubeadm(topology.cluster)) return [message(texts.ownMembers)];
+  if (sides.every(({ api }) => api !== 'partial')) return [];
+  const installer = installerOf(topology.cluster).name;
+  return [hasOwn ? message(texts.otherInstaller, { installer }) : message(texts.separateHosts)];
+}
+
+/** A DNS name helps the clients that have lost the VIP, but reach another of its hosts that works. */
+function adviseOnVip(index: TopologyIndex, link: ZoneLink, sides: readonly SideState[]): Message[] {
+  const { reaches, sideOf } = connectivityOf(index, cutOf(link));
+  const helped = sides.filter(
+    ({ api, vipHolders, servingLoadBalancers, usableControlPlanes }, at) =>
+      api === 'unavailable' &&
+      vipHolders.some(({ endpoint, unused }) => {
+        const isOnMasters = index.endpoints.get(endpoint)?.kind === 'kube-vip';
+        return (
+          unused !== true &&
+          (isOnMasters ? usableControlPlanes : servingLoadBalancers).some((id) =>
+            reaches(at, sideOf(index.components.get(id)?.host)),
+          )
+        );
+      }),
+  );
+  return helped.length === 0 ? [] : [message(texts.dns, { zones: zoneNames(index, helped) })];
+}
