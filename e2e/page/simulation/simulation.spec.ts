@@ -161,6 +161,24 @@ test('a button brings back the timeline that Problems covers', async ({ unopened
   await expect(simulation.times).toBeVisible();
 });
 
+test('one click cuts the worst link, and a second one restores it', async ({
+  unopened: designer,
+}) => {
+  const { simulation } = designer;
+  const name = 'Link zone-a – zone-b';
+  await simulation.begin();
+  await simulation.ask(name);
+  await expect(simulation.sentence).toHaveText('The link between zone-a and zone-b is cut.');
+  await expect(simulation.answer).toContainText('no traffic is rerouted through zone-c');
+  await expect(simulation.times.getByRole('heading')).toHaveText(
+    ['a', 'b', 'c'].map((zone) => `From zone-${zone}`),
+  );
+  await expect(simulation.times).toContainText('A DNS name with health checks');
+  await expect(simulation.strip.getByRole('button', { pressed: true })).toHaveText(name);
+  await simulation.ask(name);
+  await expect(simulation.answer).toHaveAttribute('data-api', 'available');
+});
+
 test('zones are isolated until they are reconnected, and processes and links fail', async ({
   unopened: designer,
 }) => {

@@ -63,6 +63,7 @@ describe('a cut link between two sites with a witness', () => {
     );
     expect(answerTo(onMasters('own'), 'zone-c', 'zone-a')).toMatchObject({
       result: 'The API stops in zone-c',
+      effect: 'Elsewhere, requests hang for up to 20 s.',
       advice: 'A DNS name with health checks, instead of the VIP, would help clients in zone-c.',
     });
   });

@@ -37,3 +37,10 @@ export function costOfLeaderless(
   const failingShare = leaderless === 0 ? 0 : leaderless / reached;
   return { isReady: failingShare <= 0.5, failingShare };
 }
+
+/**
+ * Seconds until clients have left a master that is no longer ready for this reason. Requests to it
+ * hang first, and only then do its `/readyz` and the health checks fail. Measured with the default
+ * timers: up to 17 s.
+ */
+export const leaderlessDelay = 20;

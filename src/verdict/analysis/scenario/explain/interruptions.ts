@@ -11,6 +11,7 @@ import {
 import { partId } from '../../../../design/model/ids.ts';
 import type { LoadBalancer } from '../../../../design/model/topology.ts';
 import type { Interruption } from '../scenario-report.ts';
+import { leaderlessDelay } from '../../structure/etcd-leader.ts';
 import type { SideState } from '../../verdict.ts';
 import {
   checkPaceOf,
@@ -34,6 +35,8 @@ const texts = localizedTexts({
     'If {members} led etcd, a new leader is elected. No writes until then (up to twice the election timeout of {timeout} ms)',
   etcdClients:
     'kube-apiserver on {masters} closes its connections to {members} after {timeout} s without a response, and idle ones after at most {idle} s. Requests on them hang until then',
+  leaderless:
+    'Requests to {masters} hang until health checks notice that etcd has no leader there. This time was measured with the default timers',
   refused:
     'HAProxy ({balancers}) removes {masters} after {fall} failed {fall|check|checks}, {interval} s and then {fast} s apart. Until then it tries another master when one refuses',
   silent:
@@ -61,6 +64,7 @@ export function interruptionsBetween(
     ...killedKeepalivedDelays(before, now, side),
     ...etcdElectionDelays(before, now, side),
     ...etcdClientTimeouts(before, now),
+    ...leaderlessDelays(before, now, side),
     ...kubeVipDelays(before, now, side),
     ...backendRemovalDelays(before, now, side),
     ...nodeProxyDelays(before, now, side),
@@ -102,7 +106,8 @@ function killedKeepalivedDelays(
 
 /**
  * Returns the interruptions from external etcd members that stop responding. A master's open
- * connections to them hang, although it has other members.
+ * connections to them hang, although it has other members. After a cut, the lab still saw writes
+ * fail at twice the timeout, so the time includes the idle connections.
  */
 function etcdClientTimeouts(before: Situation, now: Situation): Interruption[] {
   const groups = new Map<string, { members: readonly string[]; masters: string[] }>();
@@ -132,6 +137,20 @@ function etcdClientTimeouts(before: Situation, now: Situation): Interruption[] {
     }),
     takes: { min: 0, max: members.some((id) => now.isRunning(id)) ? ping + timeout : timeout },
   }));
+}
+
+/** Returns the interruption from masters that stop being ready, because their members have no leader. */
+function leaderlessDelays(before: Situation, now: Situation, side: SideState): Interruption[] {
+  const leaderless = new Set(side.etcd.flatMap(({ split }) => split?.leaderless ?? []));
+  if (leaderless.size === 0) return [];
+  const masters = now.index.controlPlanes.flatMap((master) => {
+    const { id } = master;
+    const isLost = before.isUsable(id) && !now.isUsable(id) && now.isRunning(id, 'kube-apiserver');
+    const members = installedEtcdAccess(now.index, master)?.members ?? [];
+    return isLost && members.some(({ host }) => leaderless.has(host)) ? id : [];
+  });
+  const what = message(texts.leaderless, { masters: nameListMessage(now.index, masters) });
+  return masters.length === 0 ? [] : [{ what, takes: { min: 0, max: leaderlessDelay } }];
 }
 
 function etcdElectionDelays(before: Situation, now: Situation, side: SideState): Interruption[] {
