@@ -80,7 +80,10 @@ describe('failureMatrix', () => {
             how === 'failed' ? { failed: [id] } : { failed: [], cuts: [ends ?? [id]] };
           reached(document);
           expect(evaluateScenario(index, scenario)).toMatchObject(
-            sides.map(({ outcome: { moves: _, ...rest } }) => rest),
+            sides.map(({ outcome }) => {
+              const { moves: _, ...rest } = outcome;
+              return rest;
+            }),
           );
         }
       }),
