@@ -59,7 +59,7 @@ describe('a cut link between two sites with a witness', () => {
 
   it('fails requests in both sites if the witness leads, unless masters use their own members', () => {
     expect(answerTo(onMasters('all'), 'zone-c', 'zone-a')['result']).toBe(
-      'The API stops in zone-c, and about 45% of requests fail in zone-a and zone-b',
+      'The API stops in zone-c, and up to 45% of requests fail in zone-a and zone-b',
     );
     expect(answerTo(onMasters('own'), 'zone-c', 'zone-a')).toMatchObject({
       result: 'The API stops in zone-c',

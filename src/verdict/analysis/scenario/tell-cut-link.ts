@@ -24,9 +24,9 @@ const headlines = localizedTexts({
   stopsEverywhere: 'The API stops',
   stops: 'The API stops in {stopped}',
   mayStop: 'The API can stop in {stopped}',
-  failsEverywhere: 'About {percent}% of API requests fail',
-  fails: 'About {percent}% of API requests fail in {failing}',
-  both: 'The API stops in {stopped}, and about {percent}% of requests fail in {failing}',
+  failsEverywhere: 'Up to {percent}% of API requests fail',
+  fails: 'Up to {percent}% of API requests fail in {failing}',
+  both: 'The API stops in {stopped}, and up to {percent}% of requests fail in {failing}',
 });
 
 const clauses = localizedTexts({
@@ -34,9 +34,9 @@ const clauses = localizedTexts({
   stopsEverywhere: 'the API stops',
   stops: 'the API stops in {stopped}',
   mayStop: 'the API can stop in {stopped}',
-  failsEverywhere: 'about {percent}% of API requests fail',
-  fails: 'about {percent}% of API requests fail in {failing}',
-  both: 'the API stops in {stopped}, and about {percent}% of requests fail in {failing}',
+  failsEverywhere: 'up to {percent}% of API requests fail',
+  fails: 'up to {percent}% of API requests fail in {failing}',
+  both: 'the API stops in {stopped}, and up to {percent}% of requests fail in {failing}',
 });
 
 /** For another position of the leader. The sentence on the VIP says what a third site gets. */

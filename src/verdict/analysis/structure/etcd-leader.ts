@@ -29,6 +29,7 @@ export function leaderAmong<Voter extends { readonly host: string }>(
 /**
  * What members without a leader cost a master. kube-apiserver takes turns among all members that it
  * reaches, and its requests to those without a leader fail. If most do, so does its `/readyz`.
+ * The share is an upper bound: with one such member, the lab saw fewer requests fail.
  */
 export function costOfLeaderless(
   reached: number,
