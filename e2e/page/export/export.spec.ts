@@ -235,7 +235,7 @@ test.describe('on a server for others', () => {
 test('pictures show a simulation only while its switch is on', async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
   await designer.simulation.begin();
-  await designer.simulation.strip.getByRole('button', { name: 'zone-a' }).click();
+  await designer.simulation.ask('zone-a');
   const dialog = new ExportDriver(designer.page);
   await designer.press('export');
   await expect.poll(() => dialog.svg()).toContain('is lost');

@@ -160,10 +160,7 @@ export class StructureFunction {
     if (this.dead[plan.scheduler] === 0) this.scheduler = true;
   }
 
-  /**
-   * Whether the master's etcd has space for writes. Call it only for usable masters, which always
-   * have a cluster.
-   */
+  /** Whether the etcd of a usable master, which always has a cluster, has space for writes. */
   #takesWrites({ cluster }: MasterPlan): boolean {
     return this.dead[this.structure.clusters[cluster]!.space] === 0;
   }
@@ -203,7 +200,7 @@ export class StructureFunction {
       if (this.usable[position] === 1) {
         if (plan.checks !== 'nothing') size += 1;
         good += 1;
-        failing += this.#masterShare(position);
+        failing += this.structure.masters[position]!.failingShare ?? 0;
       } else if (plan.checks !== 'readyz') {
         const master = this.structure.masters[position]!;
         if (this.dead[master.apiserver] !== 0) continue;
@@ -377,11 +374,7 @@ export class StructureFunction {
 
   /** The share of requests that fail at a target that serves. */
   #targetShare({ balancer, master }: TargetPlan): number {
-    return balancer >= 0 ? this.balancerShare[balancer]! : this.#masterShare(master);
-  }
-
-  #masterShare(at: number): number {
-    return this.structure.masters[at]!.failingShare ?? 0;
+    return this.balancerShare[balancer] ?? this.structure.masters[master]!.failingShare ?? 0;
   }
 
   /** Whether the target accepts connections. A load balancer does so even without a master. */
