@@ -3,6 +3,12 @@ import path from 'node:path';
 import { hasAddress } from '../../../src/design/model/schema/endpoint-traits.ts';
 import { templateById } from '../../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../../src/design/model/topology.ts';
+import { withEtcdLinksToCluster } from '../../../src/change/designs/intermediate-design.ts';
+import { DesignDraft } from '../../../src/design/commands/draft.ts';
+import { planAddSimilarHost } from '../../../src/design/commands/layers/count-layer.ts';
+import { linkMastersToOwnMembers } from '../../../src/design/commands/layers/witness.ts';
+import { indexTopology } from '../../../src/design/graph/topology-index.ts';
+import { runCommands } from '../../../src/testing/edits/run-commands.ts';
 import { bankSettings } from '../../../src/testing/designs/bank-design.ts';
 import { readLabDesign } from '../design.ts';
 import { labReleases, scriptFolder } from './cache.ts';
@@ -185,6 +191,41 @@ function namedZones(): Topology {
   };
 }
 
+/** The template with a witness in the lab's network, without the hosts that `unneeded` matches. */
+function witness(unneeded = /^$/): Topology {
+  const topology = without(small('two-sites-witness'), unneeded);
+  return {
+    ...topology,
+    hosts: topology.hosts.map((host) => ({
+      ...host,
+      addresses: host.addresses.map((each) => each.replace(/^10\.0\.\d+/, '10.0.0')),
+    })),
+    network: { ...topology.network, hostSubnets: [{ cidr: '10.0.0.0/24', stretched: true }] },
+  };
+}
+
+/** One master in each data centre, which uses all three members. */
+function witnessWithAllMembers(): Topology {
+  const topology = witness(/^(?:master|etcd)-[24]/);
+  return withEtcdLinksToCluster(topology, topology.etcdClusters[0]!);
+}
+
+/** The design after the fix that Quorate offers for a witness. */
+export function withOwnMembers(topology: Topology): Topology {
+  const draft = new DesignDraft(indexTopology(topology));
+  linkMastersToOwnMembers(draft, topology.etcdClusters[0]!);
+  return draft.index.topology;
+}
+
+function witnessGrown(): Topology {
+  const index = indexTopology(witness());
+  const grown = runCommands(index.topology, planAddSimilarHost(index, index.controlPlanes[0]!)!);
+  const hosts = grown.hosts.map((host) =>
+    index.hosts.has(host.id) ? host : { ...host, addresses: ['10.0.0.25'] },
+  );
+  return withOnlyPlaceholders({ ...grown, hosts }, []);
+}
+
 const nodeProxy = { id: 'proxy', name: 'node-proxy', software: 'haproxy', port: 6443 } as const;
 
 export const wholeDesigns: ReadonlyMap<string, () => Topology> = new Map([
@@ -207,4 +248,7 @@ export const wholeDesigns: ReadonlyMap<string, () => Topology> = new Map([
   ['vip-on-masters-older', () => small('lb-on-masters', labReleases.older)],
   ['node-proxies', () => behind({ kind: 'node-proxy', ...nodeProxy }, /^lb-/)],
   ['bank', bank],
+  ['witness', witness],
+  ['witness-grown', witnessGrown],
+  ['witness-all-members', witnessWithAllMembers],
 ]);

@@ -14,6 +14,7 @@ import { PlayFailure, type WholePlay, type WholeStage } from './stage.ts';
 import { measureClientWaits } from './client-waits.ts';
 import { setupPlays } from './setup-plays.ts';
 import { ownPolicyPlays } from './plan-plays.ts';
+import { ownMemberPlays } from './own-members.ts';
 import { secretsKeyPlays } from './secrets-key.ts';
 import { readmePlays } from './readme-plays.ts';
 import { editedManifestPlays } from './edited-manifests.ts';
@@ -26,6 +27,7 @@ const plays = {
   'upgrade-rollback': (stage) => upgradeRollbackPlays(stage, 'whole'),
   'half-upgrade-rollback': (stage) => upgradeRollbackPlays(stage, 'half'),
   'own-policy': ownPolicyPlays,
+  'own-members': ownMemberPlays,
   ...setupPlays,
   ...zonePlays,
   ...readmePlays,

@@ -49,6 +49,8 @@ export const everyWholeRun: readonly WholeRun[] = [
   },
   { design: 'handwritten', plans: [], plays: ['handwritten'] },
   { design: 'audited', plans: [], plays: ['own-policy', 'secrets-key'] },
+  { design: 'witness', plans: ['witness-grown'], plays: ['zone-cut'] },
+  { design: 'witness-all-members', plans: [], plays: ['own-members'] },
   { design: 'dns-name', plans: [], plays: ['client-waits'] },
   { design: 'pair', plans: ['external-etcd'], plays: ['power-cut', 'replace-load-balancer'] },
   { design: 'one-master', plans: ['pair', 'pair-moved'], plays: ['after-plan'] },
