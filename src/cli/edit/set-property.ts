@@ -133,7 +133,7 @@ export function commandForSetting(
   const cluster = index.clusters.get(id);
   // Changing etcd's `placement` also moves its members and links, as in the inspector.
   if (cluster && key === 'placement' && given !== cluster.placement) {
-    if (given === 'stacked' || given === 'external')
+    if (given === 'stacked' || given === 'external' || given === 'witness')
       return planEtcdPlacement(index, cluster, given);
   }
   return { type: 'update-element', collection, id, patch: { [key]: parsedValueFor(owner) } };

@@ -1,6 +1,7 @@
 import { indexTopology, storesInLinks, type TopologyIndex } from '../../graph/topology-index.ts';
 import { clusterOfOwnMembers, ownMemberOf, witnessesOf } from '../../graph/witness.ts';
 import { isPlainKubeadm } from '../../model/control-plane/installer.ts';
+import { isRunningCluster } from '../../model/provenance/running-cluster.ts';
 import type { ControlPlane, EtcdCluster, Topology } from '../../model/topology.ts';
 import type { Command } from '../command.ts';
 import { addLinks } from '../support/patch-elements.ts';
@@ -12,7 +13,8 @@ import { linksToEtcd, membersOnMasters, withPlacement } from './sync-etcd-placem
  */
 export function syncEtcdLinks(before: Topology, after: Topology, command: Command): Topology {
   if (command.type === 'batch' || command.type === 'restore-version') return after;
-  if (!isPlainKubeadm(after.cluster) || !mayChangeLinks(before, after)) return after;
+  if (!isPlainKubeadm(after.cluster)) return withLinksOfOtherInstaller(before, after);
+  if (!mayChangeLinks(before, after)) return after;
   const [was, is] = [indexTopology(before), indexTopology(after)];
   const own = is.clusters.get(clusterOfOwnMembers(was)?.id ?? '');
   if (own?.placement === 'external') return followOwnMembers(was, is, own, command);
@@ -24,6 +26,13 @@ export function syncEtcdLinks(before: Topology, after: Topology, command: Comman
   if (cluster === undefined) return after;
   const external = indexTopology(withPlacement(after, cluster, 'external'));
   return relink(external, cluster, (master) => ownMemberOf(is, master, cluster)?.id);
+}
+
+/** The files of other installers list all members, so leaving kubeadm links the masters to all. */
+function withLinksOfOtherInstaller(before: Topology, after: Topology): Topology {
+  if (!isPlainKubeadm(before.cluster) || isRunningCluster(after)) return after;
+  const own = clusterOfOwnMembers(indexTopology(before));
+  return own === undefined ? after : relink(indexTopology(after), own, () => own.id);
 }
 
 /** A quick test that spares most edits, such as each row of a long host list, two indexes. */

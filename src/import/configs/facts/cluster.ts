@@ -24,6 +24,8 @@ export interface EtcdFact {
   readonly servers?: { readonly remote: number; readonly hasLocal: boolean };
   /** Whether every API server gets `members` as its `--etcd-servers`, as with kubeadm's endpoints. */
   readonly isUsedByAll?: true;
+  /** Whether kubeadm's endpoints are only loopback addresses, so that each master has a member. */
+  readonly isOnlyLocal?: true;
   /** Absent if the file does not show whether etcd runs on the masters. */
   readonly placement?: 'stacked' | 'external';
   /** `undefined`: the file sets a timer, but does not show its value. */

@@ -18,7 +18,7 @@ import type { SelectOption } from '../../ui/select.tsx';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import type { ChoicePropertyProps } from './fields.tsx';
 import styles from './inspector.module.css';
-import { commonValue, propertyValueError, useSilentDispatch, type FormSubject } from './subject.ts';
+import { propertyValueError, useSilentDispatch, type FormSubject } from './subject.ts';
 import { texts } from './texts.ts';
 
 const choosers: Readonly<Record<string, PropertyChooser>> = {
@@ -37,6 +37,7 @@ export function useChooser(
   subject: FormSubject,
   name: string,
   options: readonly SelectOption<string>[],
+  current: unknown,
 ): Pick<ChoicePropertyProps<string>, 'options' | 'write' | 'loading'> | undefined {
   const t = useTexts(texts);
   const { document, session } = useWorkspace();
@@ -46,9 +47,7 @@ export function useChooser(
   const past = useDocument((state) => isOpen && state.history.past);
   const property = choosers[`${subject.owner}.${name}`];
   const selected = subject.elements.map(({ id }) => String(id));
-  const others = options
-    .map(({ value }) => value)
-    .filter((each) => each !== commonValue(subject, name));
+  const others = options.map(({ value }) => value).filter((each) => each !== current);
   const { result, error, progress } = useJob(
     'switches',
     property && topology && past
@@ -63,11 +62,13 @@ export function useChooser(
       isDone: (result ?? error) !== null,
       share: progress,
     },
-    // Without a plan, offers only the values of the property, and no appliance.
+    // Without a plan, offers no appliance or cloud load balancer, which only a plan can add.
     options: options.flatMap((option) => {
       const planned = result?.get(option.value);
       if (planned === undefined)
-        return propertyValueError(subject.owner, name, option.value) ? [] : option;
+        return property === 'software' && propertyValueError(subject.owner, name, option.value)
+          ? []
+          : option;
       const isSilent = planned.effects === undefined && planned.worse === undefined;
       return isSilent ? option : { ...option, details: <SwitchDetails {...planned} /> };
     }),
