@@ -19,7 +19,7 @@ export const optionsOfChooser: Readonly<Record<Chooser, readonly string[]>> = {
   installer: Object.keys(properties.cluster.rows.installer.choices),
   environment: ['on-premises', 'aws', 'other'],
   software: ['haproxy', 'nginx'],
-  placement: ['stacked', 'external', 'witness'],
+  placement: ['stacked', 'external'],
   front: frontKinds,
 };
 

@@ -64,8 +64,11 @@ export function recallWitness(draft: DesignDraft, departure: Departure): string[
   draft.patch('etcdClusters', cluster.id, placementPatch(cluster, placement));
   recallEtcdLinks(draft, left);
   for (const { host } of demoted) recallRoles(draft, departure, left.hosts.get(host)!, host);
+  const outdated = recallHosts(draft, departure, draft.index.etcdMembers, ({ id }) =>
+    members.get(id),
+  );
   removeAddedLocations(draft, departure);
-  return recallHosts(draft, departure, draft.index.etcdMembers, ({ id }) => members.get(id));
+  return outdated;
 }
 
 /** Gives each host that had a member one again. Maps the ids of these members to the earlier hosts. */
@@ -79,6 +82,7 @@ function recallMembers(draft: DesignDraft, departure: Departure): Map<string, Ho
     const host = hasStayed(departure, was.id)
       ? was.id
       : addEmptyHost(draft, [], 'etcd', was.failureDomain);
+    if (hasStayed(departure, was.id)) recallPlace(draft, departure, was);
     const there = roleOn(draft.index, host, 'etcd');
     const moved = there ? undefined : spare.find(({ id }) => id === old.id);
     if (moved) draft.run({ type: 'move-component', component: moved.id, target: { host } });
@@ -89,6 +93,19 @@ function recallMembers(draft: DesignDraft, departure: Departure): Map<string, Ho
     members.set(id, was);
   }
   return members;
+}
+
+/** Moves a host back that a switch has moved to the witness's site. */
+function recallPlace(draft: DesignDraft, departure: Departure, was: Host): void {
+  const { id, failureDomain, addresses, storage, placeholders } = was;
+  const placeIn = ({ hosts }: TopologyIndex) => [
+    hosts.get(id)?.failureDomain,
+    hosts.get(id)?.addresses,
+  ];
+  const exists = (domain?: string) => domain === undefined || draft.index.domains.has(domain);
+  const isMoved = draft.index.hosts.get(id)?.failureDomain !== failureDomain;
+  if (!isMoved || isEdited(departure, placeIn) || ![failureDomain, storage].every(exists)) return;
+  draft.patch('hosts', id, { failureDomain, addresses, storage, placeholders });
 }
 
 /** Links the masters to their own members or to the whole cluster, as in `left`. */

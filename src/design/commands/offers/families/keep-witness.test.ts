@@ -20,14 +20,17 @@ const without = (...ids: string[]) =>
         cluster.members = cluster.members.filter(({ component }) => !ids.includes(component));
     });
 
-it('makes etcd external and connects each master, without moving anything', () => {
+it('makes etcd external and connects each master to its own member, without moving anything', () => {
   const design = without('m3').build();
   const { after } = offersFor(design)[0]!;
   expect(after.topology.hosts).toEqual(design.hosts);
   expect(after.topology.components).toEqual(design.components);
   for (const master of after.controlPlanes) {
     const access = etcdAccessOf(after, master);
-    expect([access?.placement, access?.members.length]).toEqual(['external', 3]);
+    expect([access?.placement, access?.members.map(({ host }) => host)]).toEqual([
+      'external',
+      [master.host],
+    ]);
   }
 });
 

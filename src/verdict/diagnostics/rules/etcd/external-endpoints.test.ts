@@ -1,6 +1,8 @@
 import type { Topology } from '../../../../design/model/topology.ts';
 import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
+import { asBuilder, ownMembersDesign } from '../../../../testing/designs/witness-designs.ts';
+import { runCommands } from '../../../../testing/edits/run-commands.ts';
 import { rule } from './external-endpoints.ts';
 
 const withExternalEtcd = () =>
@@ -16,6 +18,7 @@ const setEtcdLinks =
 
 ruleTester(rule, {
   valid: [
+    { name: 'each master uses its own member', topology: asBuilder(ownMembersDesign()) },
     { name: 'links to the whole cluster', topology: withExternalEtcd() },
     {
       name: 'links to each member',
@@ -28,6 +31,12 @@ ruleTester(rule, {
     },
   ],
   invalid: [
+    {
+      name: 'a master without a member, while the others use their own',
+      topology: asBuilder(runCommands(ownMembersDesign(), { type: 'remove', ids: ['etcd-2'] })),
+      diagnostics: [{ messageId: 'own', severity: 'error' }],
+      fix: 'suggestion',
+    },
     {
       name: 'one endpoint of three',
       topology: withExternalEtcd().with(setEtcdLinks('m2', 'e1')),

@@ -1,6 +1,12 @@
 import { expect } from 'vitest';
 import { ruleTester } from '../../../../testing/verdict/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
+import {
+  allMembersDesign,
+  asBuilder,
+  etcdUseOfMasters,
+  ownMembersDesign,
+} from '../../../../testing/designs/witness-designs.ts';
 import { rule } from './external-on-masters.ts';
 
 const withMembersOnMasters = (count: number) =>
@@ -20,8 +26,19 @@ ruleTester(rule, {
   valid: [
     { name: 'separate hosts', topology: withMembersOnMasters(0) },
     { name: 'stacked members', topology: topology().stacked(3) },
+    {
+      name: 'a witness, and each master uses its own member',
+      topology: asBuilder(ownMembersDesign()),
+    },
   ],
   invalid: [
+    {
+      name: 'a witness, and each master uses all members',
+      topology: asBuilder(allMembersDesign()),
+      diagnostics: [{ messageId: 'cut', severity: 'warning', targets: ['etcd-cluster-1'] }],
+      fix: 'suggestion',
+      fixed: (design) => expect(etcdUseOfMasters(design)).toEqual(['own', 'own', 'own', 'own']),
+    },
     {
       name: 'a member on every master, so the cluster is stacked in fact',
       topology: withMembersOnMasters(3),
