@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { initPath } from '../../../bundle/kubernetes/kubeadm.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { allMembersDesign, ownMembersDesign } from '../../../testing/designs/witness-designs.ts';
+import {
+  allMembersDesign,
+  ownMembersDesign,
+  twoSitesDesign,
+} from '../../../testing/designs/witness-designs.ts';
 import { runCommands } from '../../../testing/edits/run-commands.ts';
 import { replayPlan } from '../../../testing/plans/replay-plan.ts';
 import { filesOfHost } from '../../compare/host-files.ts';
@@ -60,6 +64,11 @@ describe('with a witness', () => {
       'add-etcd-member',
       'add-master',
     ]);
+  });
+
+  it('ends with the own members after a change from stacked etcd', () => {
+    const { steps } = planWithTexts(twoSitesDesign(), designs.own);
+    expect(steps('switch-etcd').at(-1)?.run).toContain(`--etcd-servers=${own}#`);
   });
 
   const names = Object.keys(designs) as (keyof typeof designs)[];

@@ -37,31 +37,31 @@ function userWithWitness(design: Topology, usesAllMembers: boolean): SwitchingUs
   return new SwitchingUser(user.design);
 }
 
-/** Makes the `switches`, perhaps an unrelated edit, and then returns to the first option. */
-function expectRoundTrip(
+/** Makes the `switches`, perhaps an unrelated edit, and goes back. Returns the end and the start. */
+function roundTrip(
   user: SwitchingUser,
   [chooser, ...options]: readonly ['placement' | 'installer', ...string[]],
   edits: boolean,
-): void {
+): readonly [now: unknown, start: unknown] {
   const [start, first] = [user.design, user.option(chooser)!];
   for (const option of options) user.choose(chooser, option);
   fc.pre(user.option(chooser) !== first);
   if (edits) user.edit({ type: 'update-settings', part: 'metadata', patch: { description: 'x' } });
   user.choose(chooser, first);
-  if (edits) expect(withoutIds(user.design)).toEqual(withoutIds(start));
-  else expect(user.design).toEqual(start);
+  return edits ? [withoutIds(user.design), withoutIds(start)] : [user.design, start];
 }
 
 it('loses nothing by a switch to a witness and back', async () => {
   await fc.assert(
-    fc.property(designs, fc.boolean(), (design, edits) =>
-      expectRoundTrip(new SwitchingUser(design), ['placement', 'witness'], edits),
-    ),
+    fc.property(designs, fc.boolean(), (design, edits) => {
+      const [now, start] = roundTrip(new SwitchingUser(design), ['placement', 'witness'], edits);
+      expect(now).toEqual(start);
+    }),
   );
 });
 
 it('loses nothing by switches away from a witness and back', async () => {
-  const tours = fc.constantFrom<Parameters<typeof expectRoundTrip>[1]>(
+  const tours = fc.constantFrom<Parameters<typeof roundTrip>[1]>(
     ['placement', 'stacked'],
     ['placement', 'external'],
     ['placement', 'stacked', 'external'],
@@ -69,8 +69,9 @@ it('loses nothing by switches away from a witness and back', async () => {
     ['installer', 'kubespray'],
   );
   await fc.assert(
-    fc.property(designs, fc.boolean(), tours, fc.boolean(), (design, usesAll, tour, edits) =>
-      expectRoundTrip(userWithWitness(design, usesAll), tour, edits),
-    ),
+    fc.property(designs, fc.boolean(), tours, fc.boolean(), (design, usesAll, tour, edits) => {
+      const [now, start] = roundTrip(userWithWitness(design, usesAll), tour, edits);
+      expect(now).toEqual(start);
+    }),
   );
 });
