@@ -85,15 +85,16 @@ it('answers both questions with one edit, and then shows both needs', () => {
 
 const withNeeds = templates.filter((each) => verdictOf(each.build()).needs.length > 0);
 
-it('gives each green template on premises both needs', () => {
+it('gives each green template on premises both needs, or only links with a DNS name', () => {
   expect(
     withNeeds.map(({ id }) => [id, verdictOf(templateById(id)!.build()).needs.length]),
-  ).toEqual(
-    ['stacked-3-zones', 'external-5-5-3-zones', 'stacked-5-2-2-1', 'lb-on-masters'].map((id) => [
-      id,
-      2,
-    ]),
-  );
+  ).toEqual([
+    ['stacked-3-zones', 2],
+    ['external-5-5-3-zones', 2],
+    ['stacked-5-2-2-1', 2],
+    ['two-sites-witness', 1],
+    ['lb-on-masters', 2],
+  ]);
 });
 
 it.each(withNeeds)('shows the needs of $id in the picture and in Requirements', ({ build }) => {
@@ -126,7 +127,9 @@ it.each(withNeeds)('ends the green of $id with each correction of a need', ({ bu
       ({ commands }) => verdictOf(runCommands(index.topology, ...commands)).colour,
     ),
   );
-  expect(colours).toEqual([['red'], Array.from({ length: 6 }, () => 'red')]);
+  // A template with a DNS name needs no VLAN.
+  const hasVip = index.topology.endpoints.some(({ kind }) => kind === 'vip');
+  expect(colours).toEqual([['red'], Array.from({ length: 6 }, () => 'red')].slice(hasVip ? 0 : 1));
 });
 
 it('specifies only the links of the third zone that a repair adds, and says so', () => {

@@ -2,6 +2,8 @@ import { expect, it } from 'vitest';
 import { chooseInstaller } from '../../../testing/designs/distribution-designs.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { installerVersionGap } from '../../model/releases/installers.ts';
+import { indexTopology } from '../../graph/topology-index.ts';
+import { usesOwnMembers } from '../../graph/witness.ts';
 import { templates } from '../../model/templates/registry.ts';
 
 const customPortDesign = () =>
@@ -14,7 +16,9 @@ it.each(['k3s', 'rke2', 'talos', 'k0s', 'kubespray', 'kubekey', 'kubeasz'] as co
       const design = template.build();
       const chosen = chooseInstaller(installer, design);
       expect(installerVersionGap(installer, chosen.cluster.kubernetesVersion)).toBeUndefined();
-      expect(chooseInstaller('kubeadm', chosen)).toMatchObject(design);
+      // Another installer links masters with own members to all members. The page recalls these links.
+      const links = usesOwnMembers(indexTopology(design)) ? chosen.links : design.links;
+      expect(chooseInstaller('kubeadm', chosen)).toMatchObject({ ...design, links });
     }
   },
 );

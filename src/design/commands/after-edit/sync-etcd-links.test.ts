@@ -11,7 +11,7 @@ import { hasWitness } from '../../graph/witness.ts';
 import { templateById } from '../../model/templates/registry.ts';
 import type { Topology } from '../../model/topology.ts';
 import type { Command } from '../command.ts';
-import { planGrowLayer } from '../layers/count-layer.ts';
+import { planAddSimilarHost, planGrowLayer } from '../layers/count-layer.ts';
 import { planEtcdPlacement } from '../layers/etcd-placement.ts';
 
 const usesOf = (design: Topology, ...commands: Command[]): string =>
@@ -47,9 +47,18 @@ it.each([
   ['own', ownMembersDesign()],
   ['all', allMembersDesign()],
 ])('lets a new master follow masters that use %s members', (use, design) => {
-  const copy = planGrowLayer(indexTopology(design), ['master-1', 'master-3'])!;
+  const copy = planAddSimilarHost(indexTopology(design), indexTopology(design).controlPlanes[0]!)!;
   for (const command of [dropMaster, copy])
     expect(usesOf(design, command)).toBe(Array.from({ length: 5 }, () => use).join(' '));
+});
+
+it('adds two masters at a time beside a witness, so that the voters stay odd', () => {
+  const index = indexTopology(ownMembersDesign());
+  const grow = planGrowLayer(
+    index,
+    index.controlPlanes.map(({ id }) => id),
+  )!;
+  expect(usesOf(index.topology, grow)).toBe('own own own own own own');
 });
 
 it('keeps all members for a new master that gets a member later', () => {

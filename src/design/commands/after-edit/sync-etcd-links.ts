@@ -25,14 +25,14 @@ export function syncEtcdLinks(before: Topology, after: Topology, command: Comman
   );
   if (cluster === undefined) return after;
   const external = indexTopology(withPlacement(after, cluster, 'external'));
-  return relink(external, cluster, (master) => ownMemberOf(is, master, cluster)?.id);
+  return withEtcdLinks(external, cluster, (master) => ownMemberOf(is, master, cluster)?.id);
 }
 
 /** The files of other installers list all members, so leaving kubeadm links the masters to all. */
 function withLinksOfOtherInstaller(before: Topology, after: Topology): Topology {
   if (!isPlainKubeadm(before.cluster) || isRunningCluster(after)) return after;
   const own = clusterOfOwnMembers(indexTopology(before));
-  return own === undefined ? after : relink(indexTopology(after), own, () => own.id);
+  return own === undefined ? after : withEtcdLinks(indexTopology(after), own, () => own.id);
 }
 
 /** A quick test that spares most edits, such as each row of a long host list, two indexes. */
@@ -82,8 +82,8 @@ function followOwnMembers(
   const isWhole =
     (command.type === 'connect' && [command.from, command.to].includes(cluster.id)) ||
     membersOnMasters(is.topology, cluster) === 'none';
-  if (isWhole) return relink(is, cluster, () => cluster.id);
-  return relink(is, cluster, (master) => {
+  if (isWhole) return withEtcdLinks(is, cluster, () => cluster.id);
+  return withEtcdLinks(is, cluster, (master) => {
     const member = ownMemberOf(is, master, cluster)?.id;
     const old = was.controlPlanes.find(({ id }) => id === master.id);
     const isNewPair = old === undefined || ownMemberOf(was, old, cluster)?.id !== member;
@@ -93,7 +93,7 @@ function followOwnMembers(
 }
 
 /** Leaves each master one link into `cluster`, or none. Masters of another cluster stay as they are. */
-function relink(
+function withEtcdLinks(
   index: TopologyIndex,
   cluster: EtcdCluster,
   targetOf: (master: ControlPlane) => string | undefined,

@@ -30,7 +30,8 @@ export function layerChanges(
       layer?.of.includes(of) === true &&
       !changes.has(layer.change) &&
       (only ?? layer.change) === layer.change;
-    for (const { layer, label, commands } of possibleOffers(index, offers, isWanted)) {
+    for (const { layer, label, commands, isRuledOut } of possibleOffers(index, offers, isWanted)) {
+      if (isRuledOut && only === undefined) continue;
       const command: Command = { type: 'batch', label, commands };
       if (layer !== undefined) changes.set(layer.change, { id: layer.change, label, command });
     }

@@ -1,4 +1,5 @@
 import { etcdAccessOf, votersOf, type TopologyIndex } from '../../../graph/topology-index.ts';
+import { clusterOfOwnMembers } from '../../../graph/witness.ts';
 import { localizedTexts, message } from '../../../model/message.ts';
 import { ensureLoadBalancing } from '../../layers/front.ts';
 import { growMastersTo, growVotersTo } from '../../layers/grow.ts';
@@ -18,10 +19,20 @@ const sizes = [3, 5];
 const nextLayerSize = (now: number): number | undefined =>
   now === 0 ? undefined : sizes.find((size) => size > now);
 
+/** Beside a witness, each master brings a voter, so the voters must reach the next size. */
+function nextMasterCount(index: TopologyIndex): number | undefined {
+  const { length: masters } = index.controlPlanes;
+  const own = clusterOfOwnMembers(index);
+  if (own === undefined) return nextLayerSize(masters);
+  const { length: voters } = votersOf(index, own);
+  const wanted = nextLayerSize(voters);
+  return wanted && masters + wanted - voters;
+}
+
 /** Expands the masters, or an external etcd, to the next usual size. */
 export function* layerGrowthOffers(index: TopologyIndex): Iterable<Offer> {
   const { controlPlanes, topology } = index;
-  const masters = nextLayerSize(controlPlanes.length);
+  const masters = nextMasterCount(index);
   const stacked = topology.etcdClusters.filter(({ placement }) => placement === 'stacked');
   if (masters !== undefined && controlPlanes.every((each) => etcdAccessOf(index, each))) {
     yield {
