@@ -82,7 +82,7 @@ it.each(starts)('clients use the new endpoint of a grown master: %s', (_, start)
 });
 
 it('names an API endpoint that still points to the first master', () => {
-  const grown = threeMasterVariants(singleMaster())[0]![1];
+  const grown = structuredClone(threeMasterVariants(singleMaster())[0]![1]);
   grown.endpoints.unshift({ kind: 'direct', id: 'old', name: 'k8s-api' });
   grown.links.push({ kind: 'forwards', id: 'old-1', from: 'old', to: 'master-1', mode: 'active' });
   const index = indexTopology(grown);
