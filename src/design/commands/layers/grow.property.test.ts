@@ -71,7 +71,11 @@ it('makes every new host like its peers, whoever adds it', async () => {
         const after = indexTopology(runCommands(design, ...commands));
         const addresses = after.topology.hosts.flatMap((host) => host.addresses);
         expect({ way, addresses }).toEqual({ way, addresses: [...new Set(addresses)] });
-        const peer = componentKindsOn(before, before.controlPlanes[0]?.host ?? '');
+        // Adding a witness also gives the existing masters a member.
+        const peer = componentKindsOn(
+          way.startsWith('add-witness') ? after : before,
+          before.controlPlanes[0]?.host ?? '',
+        );
         for (const component of after.topology.components) {
           const { id, host, kind } = component;
           if (before.components.has(id) || before.hosts.has(host)) continue;
