@@ -36,9 +36,9 @@ describe('planning a table', () => {
     ]);
     expect(design.components.map(({ kind, name }) => [kind, name])).toEqual([
       ['control-plane', 'm1'],
-      ['etcd', 'etcd-1'],
+      ['etcd', 'm1'],
       ['control-plane', 'm2'],
-      ['etcd', 'etcd-2'],
+      ['etcd', 'm2'],
     ]);
     expect(design.etcdClusters).toMatchObject([{ placement: 'stacked' }]);
   });
