@@ -10,18 +10,20 @@ const addressInText = /\d{1,3}(?:\.\d{1,3}){3}|[\da-f]{1,4}(?::[\da-f]{0,4}){2,7
 /**
  * Names the settings that still have an address of the old network after a move, such as the DNS
  * servers. It searches all values, so a new setting needs no entry here.
+ * @param hasMoved whether an address counts. By default, all in the old network do.
  */
 export function describeSettingsLeftBehind(
   { cluster, network, endpoints, components, etcdClusters }: Topology,
   oldText: string,
   newText: string,
+  hasMoved: (address: string) => boolean = () => true,
 ): Message | undefined {
   const [from = '', to = ''] = [oldText, newText].map(
     (each) => parseCidr(each.normalize('NFKC').trim())?.text,
   );
   const isLeft = (value: unknown): boolean =>
     (JSON.stringify(value ?? '').match(addressInText) ?? []).some(
-      (each) => cidrContains(from, each) && !cidrContains(to, each),
+      (each) => cidrContains(from, each) && !cidrContains(to, each) && hasMoved(each),
     );
   const labels = [
     ['cluster', cluster] as const,
