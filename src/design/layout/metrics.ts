@@ -58,6 +58,16 @@ export function minWidthOfDomain(cardWidth: number, name: string): number {
   return Math.max(card, Math.min(widthOfDomainName(name) + besideDomainName, widestDomainName));
 }
 
+/** The size that a location’s title has when the canvas is zoomed out as far as names still grow. */
+const zoomedOutTitle = 24.5;
+
+/** Width of a zone whose name and only uplink stay whole when the canvas is zoomed out. */
+export function minWidthWithUplink(name: string, uplink: string): number {
+  const text =
+    widthOf(name, { size: zoomedOutTitle, bold: true }) + widthOf(uplink, { size: zoomedOutTitle });
+  return Math.min(Math.ceil(text) + besideDomainName, widestDomainName);
+}
+
 function widthOfDomainName(name: string): number {
   return Math.ceil(widthOf(name, { size: 13, bold: true }));
 }

@@ -2,6 +2,7 @@ import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { cardWidthOf } from '../../../../design/layout/card-width.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import type { Layout } from '../../../../design/layout/layout.ts';
+import { shownSubnetsOf } from '../../../../design/layout/shown-subnets.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 
 /** Creates a layout function that reuses the last layout if nothing relevant changed. */
@@ -13,12 +14,20 @@ export function createCachedLayouter(
     const layout =
       last !== undefined &&
       hasSameLayout(last.index.topology, index.topology) &&
-      cardWidthOf(last.index) === cardWidthOf(index)
+      cardWidthOf(last.index) === cardWidthOf(index) &&
+      showsSameSubnets(last.index, index)
         ? last.layout
         : layOut(index);
     last = { index, layout };
     return layout;
   };
+}
+
+/** A frame is as wide as its title, which has the subnets. */
+function showsSameSubnets(a: TopologyIndex, b: TopologyIndex): boolean {
+  return b.topology.failureDomains.every(
+    ({ id }) => shownSubnetsOf(a, id).join() === shownSubnetsOf(b, id).join(),
+  );
 }
 
 /** Whether two designs have the same elements in the same containers. */
