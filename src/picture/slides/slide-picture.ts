@@ -4,7 +4,7 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import {
   inLanguage,
   message,
-  renderMessage,
+  renderOnPage,
   semicolon,
   type Language,
   type Localized,
@@ -82,7 +82,7 @@ export function slidePicture(
   const colours = pictureColours[theme];
   const { ground, text, muted } = colours;
   const renderOrEmpty = (each: Message | undefined): string =>
-    each === undefined ? '' : renderMessage(each, language);
+    each === undefined ? '' : renderOnPage(each, language);
   const title = plainText(renderOrEmpty(told.title));
   const separator = inLanguage(semicolon, language);
   const steps = told.steps.map(renderOrEmpty).join(separator);
