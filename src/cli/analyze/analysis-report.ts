@@ -1,5 +1,5 @@
 import type { NextChange } from '../../verdict/advice/next-changes.ts';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { verdictForAnyPlacement } from '../../verdict/analysis/decisive-locations.ts';
 import { analyseExactly, usualNodes } from '../../verdict/analysis/exact/analyse.ts';
 import type { Analysis, CutSetGroup } from '../../verdict/analysis/exact/analysis.ts';
 import { listCutSets } from '../../verdict/analysis/exact/cut-set-listing.ts';
@@ -47,7 +47,7 @@ export function analysisReport(
   );
   return {
     index,
-    verdict: computeVerdict(index),
+    verdict: verdictForAnyPlacement(index),
     analysis,
     smallest: smallestCutSets(index, analysis),
     better: bestCaseVerdictOf(index),

@@ -17,7 +17,8 @@ import { evaluateScenario } from '../analysis/evaluate.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { summariseFailure } from './say-failure.ts';
 import { allGuessedFacts, placementUnknowns } from './place-facts.ts';
-import { fullVerdictText } from './statement.ts';
+import { isSiteKind } from '../../design/model/requirements/survival-goal.ts';
+import { fullVerdictText, type SaidVerdict, type Sign } from './statement.ts';
 import { judge } from '../judge/judge.ts';
 
 /** One to five sites, with every host in a location. */
@@ -93,6 +94,15 @@ function withHostMovedOut(
   return afterCommand(index, { type: 'move-host', host: id, failureDomain: outer?.id ?? null });
 }
 
+/** Each badge of `promised` is in `given`. Only the count of locations inside a site may be higher. */
+function expectPromisesKept(promised: readonly Sign[], given: readonly Sign[]): void {
+  for (const { kind, count, state } of promised) {
+    const found = given.find((each) => each.kind === kind && each.state === state)?.count ?? 0;
+    const isExact = ['component', 'host', 'zone', 'region'].includes(kind);
+    expect([kind, isExact ? found : Math.min(found, count)]).toEqual([kind, count]);
+  }
+}
+
 it('taking a host out of its location never gives a better verdict without a condition', async () => {
   const looksBetter = countCases(10);
   await fc.assert(
@@ -106,7 +116,7 @@ it('taking a host out of its location never gives a better verdict without a con
         if (isBetter && before.likely !== 'survives') looksBetter(design);
         expect(isBetter && after.condition === undefined).toBe(false);
         const sure = after.signs.filter(({ state }) => state === 'good');
-        expect(before.signs).toEqual(expect.arrayContaining(sure));
+        expectPromisesKept(sure, before.signs);
       }
     }),
     { numRuns },
@@ -188,34 +198,72 @@ it('the good answers give what the verdict promised', async () => {
         index = afterCommand(index, { type: 'batch', label, commands });
       }
       promised(design);
-      const counts = ({ signs }: typeof before) => signs.map(({ kind, count }) => [kind, count]);
+      const good = before.signs.map((sign) => ({ ...sign, state: 'good' as const }));
+      const given = judge(index).signs.map((sign) => ({ ...sign, state: 'good' as const }));
       expect(judge(index).likely).toBe('survives');
-      expect(counts(judge(index))).toEqual(counts(before));
+      expect(given).toHaveLength(good.length);
+      expectPromisesKept(good, given);
     }),
     { numRuns },
   );
 });
 
+/** The verdicts after all possible answers to the questions about locations. */
+function verdictsAfterAnswers(index: TopologyIndex): SaidVerdict[] {
+  const [fact] = unknownLocations(index);
+  if (fact === undefined) return [judge(index)];
+  return questionOf(index, fact)!.answers.flatMap((answer) =>
+    verdictsAfterAnswers(afterAnswer(index, answer)),
+  );
+}
+
+const asksForLocation = (index: TopologyIndex): boolean =>
+  placementUnknowns(index).some(({ fact }) => fact === 'location');
+
+/** Every answer gives the same colour, and keeps each promise of the verdict. */
+function expectNoAnswerIsWorse(index: TopologyIndex): void {
+  const { colour, signs } = judge(index);
+  for (const after of verdictsAfterAnswers(index)) {
+    expect(after.colour).toBe(colour);
+    expectPromisesKept(signs, after.signs);
+  }
+}
+
 it('asks where a host stands unless every answer gives the same verdict', async () => {
   const spared = countCases();
   // The needs name the zones with a part of the API, so they can differ.
-  const look = (index: TopologyIndex): string =>
-    `${judge(index).colour} ${renderMessage(fullVerdictText({ ...judge(index), needs: [] }), 'en')}`;
-  const looksAfterAnswers = (index: TopologyIndex): string[] => {
-    const [fact] = unknownLocations(index);
-    if (fact === undefined) return [look(index)];
-    return questionOf(index, fact)!.answers.flatMap((answer) =>
-      looksAfterAnswers(afterAnswer(index, answer)),
-    );
-  };
+  const look = (said: SaidVerdict): string =>
+    `${said.colour} ${renderMessage(fullVerdictText({ ...said, needs: [] }), 'en')}`;
   await fc.assert(
     fc.property(placed, fc.nat(20), fc.nat(1), (design, at, levels) => {
       const index = withHostMovedOut(indexTopology(design), [at, levels]);
       fc.pre(unplacedHosts(index).length > 0);
-      const isAsked = placementUnknowns(index).some(({ fact }) => fact === 'location');
-      if (!isAsked) spared(design);
-      expect(isAsked || looksAfterAnswers(index).every((each) => each === look(index))).toBe(true);
+      if (asksForLocation(index)) return;
+      spared(design);
+      expectNoAnswerIsWorse(index);
+      // Only an answer about a location inside a site may improve the verdict.
+      const isOfSites = unplacedHosts(index).every(({ kind }) => isSiteKind(kind));
+      const looks = isOfSites ? verdictsAfterAnswers(index).map(look) : [];
+      expect(looks.filter((each) => each !== look(judge(index)))).toEqual([]);
     }),
     { numRuns },
+  );
+});
+
+it('does not ask about the inside of zones if the design survives the loss of any zone', async () => {
+  const spared = countCases(15);
+  const hosts = fc.uniqueArray(fc.nat(20), { minLength: 1, maxLength: 3 });
+  await fc.assert(
+    fc.property(placed, hosts, (design, moved) => {
+      const whole = indexTopology(design);
+      const index = moved.reduce((now, at) => withHostMovedOut(now, [at, 0]), whole);
+      const kinds = unplacedHosts(index).map(({ kind }) => kind);
+      fc.pre(kinds.length > 0 && !kinds.some(isSiteKind));
+      fc.pre(judge(whole).signs.some(({ kind, state }) => kind === 'zone' && state === 'good'));
+      spared(design);
+      expect(asksForLocation(index)).toBe(false);
+      expectNoAnswerIsWorse(index);
+    }),
+    { numRuns: numRuns / 4 },
   );
 });

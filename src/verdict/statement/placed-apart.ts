@@ -1,11 +1,13 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { regionOfAllZones, unplacedHosts } from '../../design/graph/unplaced.ts';
 import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
+import { isSiteKind } from '../../design/model/requirements/survival-goal.ts';
 import { hasDevices } from '../../design/model/schema/endpoint-traits.ts';
 import { sharedDevicePlaces } from '../conditions/external-balancers.ts';
 import { groupBy } from '../../design/model/utils/group-by.ts';
 import { memoizeWeak } from '../../design/model/utils/memoize.ts';
 import { computeVerdict, toleranceAmong } from '../analysis/compute-verdict.ts';
+import { mostPromised } from '../analysis/decisive-locations.ts';
 import { elementsOfKind, elementsAffectingApi } from '../analysis/elements.ts';
 import { ScenarioEvaluator } from '../analysis/evaluate.ts';
 import { failureModelOf } from '../analysis/structure/failure-model.ts';
@@ -17,16 +19,22 @@ import type { Verdict } from '../analysis/verdict.ts';
  */
 export const verdictIfPlacedApart = memoizeWeak((index: TopologyIndex): Verdict => {
   const verdict = computeVerdict(index);
-  const unplaced = unplacedHosts(index).filter(({ kind }) => kind !== 'hypervisor');
+  const unplaced = unplacedHosts(index);
   if (unplaced.length === 0) return withDevicesApart(index, verdict);
   const plan = failureModelOf(index);
   const judge = new ScenarioEvaluator(plan, elementsAffectingApi(plan));
   const tolerates = { ...verdict.tolerates };
   for (const [kind, group] of groupBy(unplaced, (each) => each.kind)) {
     const apart = group.map(({ whole }) => whole.id).filter((id) => plan.units.matters.has(id));
-    tolerates[kind] = toleranceAmong(judge, [...elementsOfKind(plan, kind), ...new Set(apart)]);
+    const best =
+      kind === 'hypervisor'
+        ? tolerates[kind]
+        : toleranceAmong(judge, [...elementsOfKind(plan, kind), ...new Set(apart)]);
+    const most = isSiteKind(kind) ? Infinity : mostPromised(index, kind);
+    tolerates[kind] = best && { ...best, tolerated: Math.min(best.tolerated, most) };
   }
-  if (tolerates.region !== null && regionOfAllZones(index) !== undefined)
+  const mayLeaveZones = unplaced.some(({ kind }) => kind !== 'hypervisor');
+  if (mayLeaveZones && tolerates.region !== null && regionOfAllZones(index) !== undefined)
     tolerates.region = { ...tolerates.region, tolerated: 0 };
   return withDevicesApart(index, { ...verdict, tolerates });
 });
