@@ -110,12 +110,22 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
       bars: endpoints,
       ports: options.ports === true,
     }),
+    cutLinks: scope.cutLinks,
+    isCut: (one, other) => areCardsCut(scope, one, other),
+    hasLeaderless: index.etcdMembers.some(({ id }) => scope.isLeaderless(id)),
     regions: hasRegionFrames ? around : [],
     regionSubnets,
     region: !hasRegionFrames && around[0] !== undefined && !small ? pictureName(around[0]) : '',
     framed: columns.some(({ place }) => place !== undefined),
   };
   return mergeStackedHosts(table, layoutGridOf(index), language);
+}
+
+function areCardsCut({ scene, componentsOn }: PictureScope, ...cards: [Card, Card]): boolean {
+  if (scene === undefined) return false;
+  const [from = [], to = []] = cards.map(({ hosts: [host] }) => host && componentsOn(host));
+  // Any pair, because the link of a stopped component is dead instead of cut.
+  return from.some((one) => to.some((other) => scene.link({ id: '', from: one.id, to: other.id }) === 'cut'));
 }
 
 /** The flow from the “no endpoint” bar to the load balancer or master that clients use directly. */
@@ -166,7 +176,7 @@ function cardLinks(
       const lower = cardOf.get(component);
       const member = index.components.get(component);
       if (lower === undefined || member === undefined || !scope.works(component)) continue;
-      if (lower.row !== layerKeyOf(index, member)) continue;
+      if (lower.row !== layerKeyOf(index, member) || areCardsCut(scope, upper, lower)) continue;
       // Skip the peer line if an etcd arrow already connects the two cards.
       if (links.has(`${upper.id} ${lower.id} etcdLine false`)) continue;
       add({ from: upper, to: lower, colour: 'etcdLine', standby: false, peers: true });

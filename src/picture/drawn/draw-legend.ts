@@ -12,7 +12,7 @@ import { dashes, type PictureSheet } from './sheet.ts';
 import type { DesignTable, LineColour } from './table.ts';
 import { pictureTexts } from '../words.ts';
 
-type Sample = 'arrow' | 'dashes' | 'thick' | 'gap' | 'none';
+type Sample = 'arrow' | 'dashes' | 'thick' | 'gap' | 'card' | 'none';
 
 interface Item {
   readonly sample: Sample;
@@ -84,6 +84,7 @@ function legendItems(
     });
   }
   if (lines.crossed) add('gap', pictureTexts.noMeeting);
+  if (table.hasLeaderless) add('card', pictureTexts.explainLeaderless);
   const needs = table.rows
     .flatMap((row) => [row, ...row.slots])
     .find(({ key, needs: text }) => key.startsWith('etcd:') && text !== '')?.needs;
@@ -103,7 +104,11 @@ function drawLegendSample(sheet: PictureSheet, { sample, colour }: Item, x: numb
   const stroke = sheet.colours[colour];
   const at = `M${x} ${sheet.y - 4}`;
   sheet.addTextBoundary({ x, y: sheet.y - 11, width: 27, height: 14 });
-  if (sample === 'gap')
+  if (sample === 'card') {
+    const { fill, edge: rim } = sheet.colours.cards.missing;
+    const box = { x, y: sheet.y - 11, width: 27, height: 14 };
+    sheet.drawRect('legend', box, 3, fill, rim, { 'stroke-dasharray': dashes });
+  } else if (sample === 'gap')
     sheet.drawPath('legend', `${at}h9m8 0h9M${x + 13} ${sheet.y - 11}v14`, stroke);
   else if (sample === 'thick') sheet.drawPath('legend', `${at}h27`, stroke, 3);
   else {

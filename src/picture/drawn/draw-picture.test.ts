@@ -115,7 +115,7 @@ it('says how many of each layer the API needs, and how many are up', () => {
   expect(textsOf(design)).toEqual(expect.arrayContaining(['needs 1 of 2', 'needs 3 of 5']));
   expect(textsOf(design)).not.toContain('needs 1 of 5');
   expect(textsOf(design, { failed: ['host-m1', 'e2'] })).toEqual(
-    expect.arrayContaining(['needs 3 of 5 · 3 up', 'etcd-2 · down']),
+    expect.arrayContaining(['needs 3 of 5 · 3 up', 'etcd · down']),
   );
   expect(textsOf(design, { language: 'zh' })).toContain('5 个中需 3 个');
 });
@@ -141,12 +141,12 @@ describe('in a scenario', () => {
   it('says what is isolated, and draws no requests to it', () => {
     const scenario = { failed: [], cuts: [['zone-c']] };
     expect(told(scenario)).toEqual(
-      expect.arrayContaining(['zone-c · isolated', 'etcd-3 · unusable', '3 up, 2 connected']),
+      expect.arrayContaining(['zone-c · isolated', 'etcd · no leader', '3 up, 2 connected']),
     );
     const lines = (picture: SvgElement): number => pictureBoundingBoxes(picture).lines.length;
     expect(lines(draw(scenario))).toBeLessThan(lines(draw({ failed: [] })));
     expect(told({ failed: [], cuts: [['host-m3']] })).toContain('isolated');
-    expect(told({ failed: [], cuts: [['zone-a', 'zone-b']] }).join(' ')).toContain(
+    expect(told({ failed: [], cuts: [['host-m1', 'zone-b']] }).join(' ')).toContain(
       'disconnected from zone-b',
     );
   });
@@ -154,7 +154,7 @@ describe('in a scenario', () => {
   it('says what runs in vain without a quorum', () => {
     const texts = told({ failed: ['host-m1', 'host-m2'] });
     expect(texts).toEqual(
-      expect.arrayContaining(['API server · unusable', 'etcd-3 · unusable', 'vip · unusable']),
+      expect.arrayContaining(['API server · unusable', 'etcd · unusable', 'vip · unusable']),
     );
   });
 });

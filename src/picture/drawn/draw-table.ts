@@ -9,6 +9,7 @@ import { drawLocationFrames, measureLocationFrames } from './draw-places.ts';
 import { drawRow, measureRow } from './draw-row.ts';
 import type { FittedTable } from './fit-table.ts';
 import { LinkLines, type RoutedLink } from './link-lines.ts';
+import { peerLinesOf } from './peer-lines.ts';
 import type { PictureSheet } from './sheet.ts';
 import { tableLayoutInput, tableSizes, type TableHeights } from './sized-table.ts';
 import { left } from './sizes.ts';
@@ -62,7 +63,7 @@ export function drawTable(sheet: PictureSheet, { table, widths }: FittedTable): 
 
   drawEndpoints(sheet, table.endpoints, bars);
   if (!sheet.small) drawClients(sheet, table.endpoints);
-  for (const [row, measured] of rows) drawRow(sheet, row, measured);
+  for (const [row, measured] of rows) drawRow(sheet, row, measured, peerLinesOf(row, table.isCut));
   if (table.framed) drawLocationFrames(sheet, table, regions, places);
   const lines = new LinkLines(routeLinks(links, placed));
   lines.draw(sheet);

@@ -1,6 +1,6 @@
 import { vipCandidateComponents } from '../../design/graph/connections.ts';
 import { storedLinkId } from '../../design/graph/device-cards.ts';
-import type { PlayedLine } from '../../verdict/analysis/scenario/played-scene.ts';
+import type { PlayedLine, PlayedShape } from '../../verdict/analysis/scenario/played-scene.ts';
 import {
   backendsOf,
   etcdMemberIdsOfLink,
@@ -38,6 +38,19 @@ export function requestFlowsOf(index: TopologyIndex, scope: PictureScope): reado
   ];
 }
 
+/** Whether several hosts hold a VIP in a simulation, because they cannot reach each other. */
+export function isHeldOnBothSides(
+  index: TopologyIndex,
+  shapes: ReadonlyMap<string, PlayedShape> | undefined,
+  endpoint: Endpoint,
+): boolean {
+  const holders = vipCandidateComponents(index, endpoint).filter(({ id }) => {
+    const { holds = '', fate } = shapes?.get(id) ?? {};
+    return fate !== 'unreachable' && `, ${holds}, `.includes(`, ${endpoint.name}, `);
+  });
+  return shapes !== undefined && holders.length > 1;
+}
+
 function endpointFlows(
   index: TopologyIndex,
   scope: PictureScope,
@@ -45,13 +58,19 @@ function endpointFlows(
 ): RequestFlow[] {
   const { id: from, kind } = endpoint;
   const process = kind === 'vip' ? 'keepalived' : 'kube-vip';
-  const holders = vipCandidateComponents(index, endpoint).filter(({ id }) => scope.works(id));
+  const isHeldTwice = isHeldOnBothSides(index, scope.scene?.shapes, endpoint);
+  const holders = vipCandidateComponents(index, endpoint).filter(
+    ({ id }) => scope.works(id) || isHeldTwice,
+  );
   return [
     // The first holder has the VIP, and the others are on standby. In a simulation, the simulated
     // link states decide instead.
     ...holders.flatMap(({ id: to }, at): RequestFlow[] => {
       const state = scope.scene?.link({ id: `${from} ${to}`, from, to, process });
       if (state === 'failed') return [];
+      // The holder on the side without the API still gets the requests of that side.
+      if (!scope.works(to))
+        return state === 'carries' || state === 'loses' ? [{ from, to, colour: 'line', standby: false, loses: true }] : [];
       const standby = scope.scene === undefined ? at > 0 : state !== 'carries';
       return [{ from, to, colour: 'line', standby }];
     }),

@@ -20,7 +20,8 @@ export function mergeEqualColumns(table: DesignTable, language: Language): Desig
   const groups = groupBy(table.columns, (column) => {
     const { place, region, down, cut } = column;
     const cards = cardsIn(column).map((card) => `${card.row} ${card.hosts.length} ${lookOf(card)}`);
-    return [place?.kind, region?.id, down, cut, column.inner[0]?.id, ...cards.toSorted()].join(
+    const linkEnd = table.cutLinks.flat().find((zone) => zone === column.id);
+    return [place?.kind, region?.id, down, cut, linkEnd, column.inner[0]?.id, ...cards.toSorted()].join(
       '\n',
     );
   });

@@ -19,6 +19,8 @@ export interface ContentOptions {
   readonly only?: readonly string[] | undefined;
   /** Ids of elements that have failed. */
   readonly failed?: readonly string[];
+  /** The cuts of the simulated scenario: two locations that cannot reach each other, or an isolated one. */
+  readonly cuts?: readonly (readonly string[])[] | undefined;
   /** The effects of the failures: who holds each address, and what can still serve requests. */
   readonly scene?: PlayedScene | undefined;
 }

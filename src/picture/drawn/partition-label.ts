@@ -5,11 +5,11 @@ import { pictureTexts } from '../words.ts';
 
 /**
  * The label of a host or location that a simulated partition isolates or disconnects, directly or
- * through an enclosing location. Empty otherwise.
+ * through an enclosing location. Empty otherwise, and if the picture draws the cut link.
  */
 export function partitionLabel(
   index: TopologyIndex,
-  { scene }: PictureScope,
+  { scene, showsCutsOf }: PictureScope,
   id: string,
   language: Language,
 ): string {
@@ -17,6 +17,7 @@ export function partitionLabel(
   const above = index.hosts.get(id)?.failureDomain ?? index.domains.get(id)?.parent;
   const ids = [id, ...domainChain(index, above).map((domain) => domain.id)];
   const names = ids
+    .filter((each) => !showsCutsOf(each))
     .map((each) => scene.shapes.get(each)?.cutFrom)
     .find((each) => each !== undefined);
   if (names === undefined) return '';

@@ -7,9 +7,9 @@ import { colouredFailureScene } from '../../verdict/statement/say-failure.ts';
 export function scenarioPictureOptions(
   index: TopologyIndex,
   played: PlayedScenario | undefined,
-): Pick<ContentOptions, 'failed' | 'scene'> {
+): Pick<ContentOptions, 'failed' | 'cuts' | 'scene'> {
   if (played === undefined) return {};
   const { failed, cuts = [], partition = [] } = played.scenario;
   if (failed.length + cuts.length + partition.length === 0) return {};
-  return { failed, scene: colouredFailureScene(index, played) };
+  return { failed, cuts, scene: colouredFailureScene(index, played) };
 }

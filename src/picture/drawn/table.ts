@@ -15,6 +15,12 @@ export interface DesignTable {
   readonly rows: readonly Row[];
   readonly endpoints: readonly Bar[];
   readonly links: readonly CardLink[];
+  /** The pairs of zones whose link is cut. */
+  readonly cutLinks: readonly (readonly string[])[];
+  /** Whether the hosts of two cards run, but cannot reach each other. */
+  readonly isCut: (one: Card, other: Card) => boolean;
+  /** Whether an etcd member is drawn that cannot reach its leader. */
+  readonly hasLeaderless: boolean;
   /** Regions with a frame: all if there are several, or the only one if it shows a subnet. */
   readonly regions: readonly FailureDomain[];
   /** The subnets to show for each region, by region id. */

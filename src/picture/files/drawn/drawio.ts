@@ -12,16 +12,16 @@ import { drawPictureWithBoxes, type DrawnDesign } from '../../drawn/draw-picture
 import { countTargetSets } from '../../drawn/draw-table.ts';
 import { joinWithDots, pictureName } from '../../drawn/names.ts';
 import type { PlacedNote } from '../../drawn/note-places.ts';
+import { peerLinesOf } from '../../drawn/peer-lines.ts';
 import { left } from '../../drawn/sizes.ts';
 import {
-  isInSlot,
   middleOf,
   type Bar,
   type Card,
-  type CardPart,
   type Row,
 } from '../../drawn/table.ts';
 import { lightOrDark } from '../draw-svg.ts';
+import { addSiteLink } from './drawio-site-link.ts';
 import type { DrawnJob } from './prepare-picture-export.ts';
 
 const notesLayer: Localized = { en: 'Title and legend' };
@@ -65,6 +65,7 @@ class Converter {
     for (const row of rows) this.#addPeerLines(row);
     for (const note of this.#drawn.notes) this.#addNote(note);
     this.#page.beginLegend(layer);
+    for (const link of this.#drawn.siteLinks) addSiteLink(this.#page, link, this.#colours);
     this.#addTitleAndLegend();
   }
 
@@ -269,29 +270,13 @@ class Converter {
   }
 
   /** Adds the thick lines between the working etcd members, or load balancers, of a row. */
-  #addPeerLines({ key, cards, slots }: Row): void {
-    const works = ({ down, unusable }: Card | CardPart): boolean => !down && !unusable;
-    const fromLeft = cards.filter(works).toSorted((a, b) => a.box.x - b.box.x);
-    const chains =
-      slots.length === 0 && key.startsWith('etcd:')
-        ? [{ joined: 'etcdLine' as const, own: fromLeft }]
-        : slots.map((slot) => ({
-            joined: slot.joined,
-            own: fromLeft.flatMap(({ parts }) =>
-              parts.filter((part) => isInSlot(part, slot) && works(part)),
-            ),
-          }));
-    for (const { joined, own } of chains) {
-      const shapes = own.flatMap((each) => this.#shapes.get(each) ?? []);
-      shapes.slice(1).forEach((shape, at) => {
-        const before = shapes[at];
-        if (before === undefined || joined === undefined) return;
-        this.#page.addLine(before, shape, [], {
-          strokeColor: this.#colours[joined],
-          strokeWidth: 3,
-          endArrow: 'none',
-        });
-      });
+  #addPeerLines(row: Row): void {
+    for (const { joins, colour } of peerLinesOf(row, this.#drawn.table.isCut)) {
+      const style = { strokeColor: this.#colours[colour], strokeWidth: 3, endArrow: 'none' };
+      for (const pair of joins) {
+        const [from, to] = pair.map(({ shape }) => this.#shapes.get(shape));
+        if (from !== undefined && to !== undefined) this.#page.addLine(from, to, [], style);
+      }
     }
   }
 
@@ -305,7 +290,12 @@ class Converter {
     for (const each of [...elementsInSvgLayer(picture, 'titles'), ...margin, ...legend]) {
       if (each.name === 'text') this.#addText(each);
     }
-    for (const { attributes } of legend) {
+    for (const each of legend) {
+      const { attributes } = each;
+      if (each.name === 'rect') {
+        const look = { fillColor: attributes['fill'], strokeColor: attributes['stroke'], dashed: 1 };
+        this.#page.addShape(boxOf(each), [], look);
+      }
       const [, x, y, length] =
         /^M([\d.]+) ([\d.]+)h(\d+)/.exec(String(attributes['d']))?.map(Number) ?? [];
       if (x === undefined || y === undefined) continue;

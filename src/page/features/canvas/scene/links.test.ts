@@ -135,8 +135,14 @@ describe('buildCanvasLinks', () => {
   });
 });
 
-it('puts no scissors on a line that a working link uses too', () => {
-  const index = indexTopology(templateById('stacked-3-zones')!.build());
+it('draws a cut through etcd once, between the zones, and not for each master’s links', () => {
+  const design = topology().zones(2).controlPlanes(4).externalEtcd(1).with((each) => {
+    for (const { id, host } of each.components.slice(0, 4)) {
+      each.components.push({ ...each.components[4]!, id: `e-${id}`, name: `e-${id}`, host });
+      each.etcdClusters[0]!.members.push({ component: `e-${id}`, learner: false });
+    }
+  });
+  const index = indexTopology(design.build());
   const scenario = { failed: [], cuts: [['zone-a', 'zone-b']] };
   const links = buildCanvasLinks({
     index,
@@ -147,6 +153,6 @@ it('puts no scissors on a line that a working link uses too', () => {
     describe: () => '',
   });
   const cut = links.flatMap(({ data }) => (data?.played === 'cut' ? data : []));
-  expect(cut.filter((each) => each.sharesWorkingLine)).toHaveLength(2);
-  expect(cut.filter((each) => !each.sharesWorkingLine).map(({ kind }) => kind)).toEqual(['member']);
+  const zoneOf = (host = '') => index.hosts.get(host)?.failureDomain;
+  expect(cut.filter(({ lane }) => lane === undefined).map(({ kind, source, target }) => [kind, zoneOf(source.host), zoneOf(target.host)])).toEqual([['member', 'zone-a', 'zone-b']]);
 });

@@ -25,8 +25,6 @@ export type LinkData = {
   active: boolean;
   /** Whether there are so many links of this kind that they would hide each other. */
   dense: boolean;
-  /** Whether a working link enters the target on the same line, where scissors would mislead. */
-  sharesWorkingLine: boolean;
   /** Hosts that contain the ends, and whether an end is the first or last row there. */
   source: LinkEnd;
   target: LinkEnd;
@@ -66,11 +64,6 @@ export function buildCanvasLinks(input: LinkInput): CanvasLink[] {
   }
   const playedOf = (line: Line): PlayedLink | undefined =>
     input.played?.link({ ...line, id: line.element, process: vipProcessOf(line.kind) });
-  const reached = new Set(
-    (input.played === undefined ? [] : lines)
-      .filter((line) => lanes.has(line.id) && line.quiet !== true && !isBroken(playedOf(line)))
-      .map(({ to }) => to),
-  );
   return lines.flatMap((line): CanvasLink[] => {
     const { element } = line;
     const selected = input.selection.has(element);
@@ -83,7 +76,9 @@ export function buildCanvasLinks(input: LinkInput): CanvasLink[] {
       );
     const played = playedOf(line);
     const mark = input.marks.get(line.id) ?? input.marks.get(element);
-    if (line.quiet === true && !active && mark === undefined && played === undefined) return [];
+    // A hidden link that is cut would run behind the cards, and look like a cut between two of them.
+    const isAffected = played !== undefined && played !== 'cut';
+    if (line.quiet === true && !active && mark === undefined && !isAffected) return [];
     return [
       {
         id: line.id,
@@ -113,7 +108,6 @@ export function buildCanvasLinks(input: LinkInput): CanvasLink[] {
           played,
           active,
           dense: !lanes.has(line.id) && (counts.get(line.kind) ?? 0) >= denseFrom,
-          sharesWorkingLine: played === 'cut' && lanes.has(line.id) && reached.has(line.to),
           source: linkEndOf(input.index, input.layout, line.from),
           target: linkEndOf(input.index, input.layout, line.to),
         },
@@ -121,9 +115,6 @@ export function buildCanvasLinks(input: LinkInput): CanvasLink[] {
     ];
   });
 }
-
-const isBroken = (played: PlayedLink | undefined): boolean =>
-  played === 'cut' || played === 'dead' || played === 'failed';
 
 /** The process on the member that holds the address of an endpoint. */
 function vipProcessOf(kind: LinkKind): 'keepalived' | 'kube-vip' | undefined {
