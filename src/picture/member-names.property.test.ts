@@ -47,11 +47,11 @@ function drawingsOf(index: TopologyIndex, member: string): string[] {
   ];
 }
 
-it('draws no name of an etcd member that the canvas does not show', async () => {
+it('draws no generated name of an etcd member that the canvas does not show', async () => {
   const count = countCases();
   const property = fc.property(fc.oneof(ordinaryDesign, arbitraryDesign), (given) => {
     const components = given.components.map((each, at) =>
-      each.kind === 'etcd' ? { ...each, name: `stored${7000 + at}` } : each,
+      each.kind === 'etcd' ? { ...each, name: `etcd-${7000 + at}` } : each,
     );
     const index = indexTopology({ ...given, components });
     const hidden = index.etcdMembers.filter(({ id, name }) => cardNameOf(index, id) !== name);

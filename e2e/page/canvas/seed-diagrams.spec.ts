@@ -80,7 +80,7 @@ test('stacked etcd, with master-1 first', async ({ designer }) => {
   await designer.openPanel('mermaid');
   await mermaid.drawn('cluster');
   expect(await copiedLines(designer)).toContain(
-    'master-1(master-1):::master --- etcd-1[(etcd-1)]:::dbclass',
+    'master-1(master-1):::master --- master-1-etcd[(etcd)]:::dbclass',
   );
   expect(inPicture(await mermaid.svg(), masters)).toEqual(masters);
   await mermaid.option('components').click();

@@ -27,8 +27,15 @@ it('shows the cut link, and joins the working etcd members without crossing it',
   const property = fc.property(cases, ([design, ends]) => {
     const index = indexTopology(design);
     const scenario = { failed: [], cuts: [ends] };
-    const shown = scenarioPictureOptions(index, { scenario, report: explainScenario(index, scenario) });
-    const { table, siteLinks, picture } = drawPictureWithBoxes(index, { language: 'en', theme: 'light', ...shown });
+    const shown = scenarioPictureOptions(index, {
+      scenario,
+      report: explainScenario(index, scenario),
+    });
+    const { table, siteLinks, picture } = drawPictureWithBoxes(index, {
+      language: 'en',
+      theme: 'light',
+      ...shown,
+    });
     const cut = siteLinks.filter(({ kind }) => kind === 'cut');
     expect(cut.map((link) => link.ends.map(({ column }) => column.id))).toEqual([ends.toSorted()]);
 
@@ -36,8 +43,15 @@ it('shows the cut link, and joins the working etcd members without crossing it',
     const joins = lines.flatMap((line) => line.joins);
     for (const pair of joins) {
       const [from = '', to = ''] = pair.map(({ card }) => card.column?.id);
-      const spanned = table.columns.filter(({ id, place }) => id >= from && id <= to && index.etcdMembers.some(({ host }) => index.hosts.get(host)?.failureDomain === place?.id));
-      const crosses = ends.some((end) => end === from || end === to) && ends.every((end) => spanned.some(({ id }) => id === end));
+      const spanned = table.columns.filter(
+        ({ id, place }) =>
+          id >= from &&
+          id <= to &&
+          index.etcdMembers.some(({ host }) => index.hosts.get(host)?.failureDomain === place?.id),
+      );
+      const crosses =
+        ends.some((end) => end === from || end === to) &&
+        ends.every((end) => spanned.some(({ id }) => id === end));
       expect(crosses).toBe(false);
     }
     const working = index.etcdMembers.filter(({ id }) => !shown.scene?.shapes.get(id)?.fate);
@@ -46,7 +60,9 @@ it('shows the cut link, and joins the working etcd members without crossing it',
     expect(joins.length + bypasses.length).toBe(Math.max(0, working.length - 1));
 
     const text = svgMarkup(picture);
-    const isLeaderless = index.etcdMembers.some(({ id }) => shown.scene?.shapes.get(id)?.why === 'leader');
+    const isLeaderless = index.etcdMembers.some(
+      ({ id }) => shown.scene?.shapes.get(id)?.why === 'leader',
+    );
     expect(text.includes('cannot reach the etcd leader')).toBe(isLeaderless);
     const isBetweenHolders = ends.toSorted().join() === 'zone-a,zone-b';
     if (isBetweenHolders) heldTwice([design, ends]);

@@ -125,7 +125,9 @@ function areCardsCut({ scene, componentsOn }: PictureScope, ...cards: [Card, Car
   if (scene === undefined) return false;
   const [from = [], to = []] = cards.map(({ hosts: [host] }) => host && componentsOn(host));
   // Any pair, because the link of a stopped component is dead instead of cut.
-  return from.some((one) => to.some((other) => scene.link({ id: '', from: one.id, to: other.id }) === 'cut'));
+  return from.some((one) =>
+    to.some((other) => scene.link({ id: '', from: one.id, to: other.id }) === 'cut'),
+  );
 }
 
 /** The flow from the “no endpoint” bar to the load balancer or master that clients use directly. */

@@ -48,7 +48,10 @@ export function drawSiteLinks(sheet: PictureSheet, table: DesignTable): readonly
   };
   const links = linkedColumns(table).map(({ kind, left, right }, at): SiteLink => {
     const ends = [endAt(left, -1), endAt(right, 1)] as const;
-    const label = inLanguage(pictureTexts[kind === 'cut' ? 'linkCut' : 'replicate'], sheet.language);
+    const label = inLanguage(
+      pictureTexts[kind === 'cut' ? 'linkCut' : 'replicate'],
+      sheet.language,
+    );
     const width = widthOf(label, labelStyle) + 22 + (kind === 'cut' ? crossWidth : 0);
     const [x, y] = [(ends[0].x + ends[1].x - width) / 2, sheet.y + 12 + at * level];
     return { kind, ends, label, labelBox: { x, y, width, height: labelHeight } };
@@ -68,12 +71,17 @@ function linkedColumns({ columns, rows, cutLinks, isCut }: DesignTable) {
     .flatMap((line) => (line.colour === 'etcdLine' ? line.bypasses : []));
   const all = [
     ...cutLinks.map((zones) => ({ kind: 'cut' as const, ends: zones.map(columnOf) })),
-    ...bypasses.map((pair) => ({ kind: 'etcd' as const, ends: pair.map(({ card }) => card.column) })),
+    ...bypasses.map((pair) => ({
+      kind: 'etcd' as const,
+      ends: pair.map(({ card }) => card.column),
+    })),
   ].flatMap(({ kind, ends }) => {
     const [left, right] = columns.filter((column) => ends.includes(column));
     return left && right ? { kind, left, right } : [];
   });
-  const unique = new Map(all.map((each) => [`${each.kind} ${each.left.id} ${each.right.id}`, each]));
+  const unique = new Map(
+    all.map((each) => [`${each.kind} ${each.left.id} ${each.right.id}`, each]),
+  );
   const lengthOf = ({ left, right }: (typeof all)[number]) => middleOf(right) - middleOf(left);
   return [...unique.values()].toSorted((a, b) => lengthOf(a) - lengthOf(b));
 }
@@ -84,7 +92,8 @@ function drawLine(sheet: PictureSheet, { kind, ends, labelBox }: SiteLink, top?:
   const middle = roundToTenth(labelBox.x + labelBox.width / 2);
   // Two halves, so that a dash touches each zone.
   const d = `M${ends[0].x} ${from}V${y}H${middle}M${ends[1].x} ${to}V${y}H${middle}`;
-  if (kind === 'cut') sheet.drawPath('links', d, sheet.colours.bad, 3, { 'stroke-dasharray': '7 5' });
+  if (kind === 'cut')
+    sheet.drawPath('links', d, sheet.colours.bad, 3, { 'stroke-dasharray': '7 5' });
   else sheet.drawPath('links', d, sheet.colours.etcdLine, 3);
 }
 
@@ -94,5 +103,12 @@ function drawLabel(sheet: PictureSheet, { kind, label, labelBox: box }: SiteLink
   const [x, y] = [roundToTenth(box.x + 11), roundToTenth(box.y + labelHeight / 2)];
   sheet.drawRect('cards', box, labelHeight / 2, isCut ? bad : ground, isCut ? bad : etcdLine);
   if (isCut) sheet.drawPath('cards', `M${x} ${y - 4.5}l9 9m0 -9l-9 9`, ground, 2);
-  sheet.drawText('cards', label, x + (isCut ? crossWidth : 0), y + 4, isCut ? ground : text, labelStyle);
+  sheet.drawText(
+    'cards',
+    label,
+    x + (isCut ? crossWidth : 0),
+    y + 4,
+    isCut ? ground : text,
+    labelStyle,
+  );
 }

@@ -70,7 +70,9 @@ function endpointFlows(
       if (state === 'failed') return [];
       // The holder on the side without the API still gets the requests of that side.
       if (!scope.works(to))
-        return state === 'carries' || state === 'loses' ? [{ from, to, colour: 'line', standby: false, loses: true }] : [];
+        return state === 'carries' || state === 'loses'
+          ? [{ from, to, colour: 'line', standby: false, loses: true }]
+          : [];
       const standby = scope.scene === undefined ? at > 0 : state !== 'carries';
       return [{ from, to, colour: 'line', standby }];
     }),

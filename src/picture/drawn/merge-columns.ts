@@ -21,9 +21,15 @@ export function mergeEqualColumns(table: DesignTable, language: Language): Desig
     const { place, region, down, cut } = column;
     const cards = cardsIn(column).map((card) => `${card.row} ${card.hosts.length} ${lookOf(card)}`);
     const linkEnd = table.cutLinks.flat().find((zone) => zone === column.id);
-    return [place?.kind, region?.id, down, cut, linkEnd, column.inner[0]?.id, ...cards.toSorted()].join(
-      '\n',
-    );
+    return [
+      place?.kind,
+      region?.id,
+      down,
+      cut,
+      linkEnd,
+      column.inner[0]?.id,
+      ...cards.toSorted(),
+    ].join('\n');
   });
   const now = new Map<Card, Card>();
   const columns = Array.from(groups.values(), (equal) => {

@@ -58,7 +58,10 @@ function joinPeers(
   }
   const bypasses = runs.flatMap((run, at): Pair[] => {
     const later = runs.slice(at + 1).flat();
-    const pairs = run.toReversed().values().flatMap((left) => later.map((right): Pair => [left, right]));
+    const pairs = run
+      .toReversed()
+      .values()
+      .flatMap((left) => later.map((right): Pair => [left, right]));
     const found = pairs.find(([left, right]) => !isCut(left.card, right.card));
     return found === undefined ? [] : [found];
   });

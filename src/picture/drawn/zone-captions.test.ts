@@ -33,6 +33,10 @@ it('shows each round trip once, unless none is above 1 ms', () => {
       { from: 'zone-c', to: 'zone-b', milliseconds },
     ],
   });
-  expect(captionsOf(withLongest(8))).toEqual([['0.5 ms RTT to zone-b'], ['8 ms RTT to zone-c'], []]);
+  expect(captionsOf(withLongest(8))).toEqual([
+    ['0.5 ms RTT to zone-b'],
+    ['8 ms RTT to zone-c'],
+    [],
+  ]);
   expect(captionsOf(withLongest(1)).flat()).toEqual([]);
 });

@@ -245,7 +245,7 @@ describe('failure-domains', () => {
       'subgraph master-1',
       'direction LR',
       'm1([master])',
-      'd1[(etcd-1)]:::dbclass',
+      'd1[(etcd)]:::dbclass',
       'end',
       'end',
       'end',

@@ -96,7 +96,13 @@ export function planZoneSubnet(
   };
   const hostSubnets = subnetsAfterMove(index, zone, { from, to, kept, others });
   // Without a change of subnet, no host is renumbered, even if its address is reserved.
-  const step = planNewAddresses(index, from, to, hostSubnets, (id) => !isSame(from.text, to) && moves(id));
+  const step = planNewAddresses(
+    index,
+    from,
+    to,
+    hostSubnets,
+    (id) => !isSame(from.text, to) && moves(id),
+  );
   const move = moveOfSteps([step]);
   return { ...move, noteAfter: (after) => describeMove(index, after, move, from, to) };
 }
@@ -161,7 +167,10 @@ function subnetsAfterMove(
       cidrContains(to.text, each),
     ),
   );
-  const owner = isSame(from.text, to) && replaced ? replaced.failureDomain : !isShared && !stretched && failureDomain;
+  const owner =
+    isSame(from.text, to) && replaced
+      ? replaced.failureDomain
+      : !isShared && !stretched && failureDomain;
   const typed = { cidr: to.text, ...(owner && { failureDomain: owner }), stretched };
   const rest = all.flatMap((each): Subnets => {
     if (each === replaced) return [typed];
@@ -193,7 +202,9 @@ function describeMove(
     return isAffected ? message(texts.vip, data) : [];
   });
   const old = new Set(
-    [...addresses.keys()].flatMap((id) => confirmedAddressesOf(before.hosts.get(id) ?? before.endpoints.get(id)).map(canonicalIp)),
+    [...addresses.keys()].flatMap((id) =>
+      confirmedAddressesOf(before.hosts.get(id) ?? before.endpoints.get(id)).map(canonicalIp),
+    ),
   );
   const isGone = !after.topology.hosts.some((host) =>
     host.addresses.some((each) => cidrContains(from.text, each)),

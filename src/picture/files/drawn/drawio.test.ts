@@ -32,10 +32,10 @@ it('has hosts inside their zones, and lines attached to them', () => {
   const pairs = (a: string, b: string) =>
     Array.from(cells.values(), (cell) => `${nameAt(cell, a)} > ${nameAt(cell, b)}`);
   expect(pairs('parent', 'id')).toEqual(
-    expect.arrayContaining(['zone-b > master-2', 'master-2 > etcd-2']),
+    expect.arrayContaining(['zone-b > master-2', 'master-2 > etcd']),
   );
   expect(pairs('source', 'target')).toEqual(
-    expect.arrayContaining(['api-vip > lb-2', 'lb-2 > master-3', 'etcd-1 > etcd-2']),
+    expect.arrayContaining(['api-vip > lb-2', 'lb-2 > master-3', 'etcd > etcd']),
   );
 });
 

@@ -14,12 +14,7 @@ import { joinWithDots, pictureName } from '../../drawn/names.ts';
 import type { PlacedNote } from '../../drawn/note-places.ts';
 import { peerLinesOf } from '../../drawn/peer-lines.ts';
 import { left } from '../../drawn/sizes.ts';
-import {
-  middleOf,
-  type Bar,
-  type Card,
-  type Row,
-} from '../../drawn/table.ts';
+import { middleOf, type Bar, type Card, type Row } from '../../drawn/table.ts';
 import { lightOrDark } from '../draw-svg.ts';
 import { addSiteLink } from './drawio-site-link.ts';
 import type { DrawnJob } from './prepare-picture-export.ts';
@@ -293,7 +288,11 @@ class Converter {
     for (const each of legend) {
       const { attributes } = each;
       if (each.name === 'rect') {
-        const look = { fillColor: attributes['fill'], strokeColor: attributes['stroke'], dashed: 1 };
+        const look = {
+          fillColor: attributes['fill'],
+          strokeColor: attributes['stroke'],
+          dashed: 1,
+        };
         this.#page.addShape(boxOf(each), [], look);
       }
       const [, x, y, length] =

@@ -136,12 +136,16 @@ describe('buildCanvasLinks', () => {
 });
 
 it('draws a cut through etcd once, between the zones, and not for each master’s links', () => {
-  const design = topology().zones(2).controlPlanes(4).externalEtcd(1).with((each) => {
-    for (const { id, host } of each.components.slice(0, 4)) {
-      each.components.push({ ...each.components[4]!, id: `e-${id}`, name: `e-${id}`, host });
-      each.etcdClusters[0]!.members.push({ component: `e-${id}`, learner: false });
-    }
-  });
+  const design = topology()
+    .zones(2)
+    .controlPlanes(4)
+    .externalEtcd(1)
+    .with((each) => {
+      for (const { id, host } of each.components.slice(0, 4)) {
+        each.components.push({ ...each.components[4]!, id: `e-${id}`, name: `e-${id}`, host });
+        each.etcdClusters[0]!.members.push({ component: `e-${id}`, learner: false });
+      }
+    });
   const index = indexTopology(design.build());
   const scenario = { failed: [], cuts: [['zone-a', 'zone-b']] };
   const links = buildCanvasLinks({
@@ -154,5 +158,9 @@ it('draws a cut through etcd once, between the zones, and not for each master’
   });
   const cut = links.flatMap(({ data }) => (data?.played === 'cut' ? data : []));
   const zoneOf = (host = '') => index.hosts.get(host)?.failureDomain;
-  expect(cut.filter(({ lane }) => lane === undefined).map(({ kind, source, target }) => [kind, zoneOf(source.host), zoneOf(target.host)])).toEqual([['member', 'zone-a', 'zone-b']]);
+  expect(
+    cut
+      .filter(({ lane }) => lane === undefined)
+      .map(({ kind, source, target }) => [kind, zoneOf(source.host), zoneOf(target.host)]),
+  ).toEqual([['member', 'zone-a', 'zone-b']]);
 });

@@ -62,8 +62,10 @@ export function buildCanvasLinks(input: LinkInput): CanvasLink[] {
   for (const { id, kind } of lines) {
     if (!lanes.has(id)) counts.set(kind, (counts.get(kind) ?? 0) + 1);
   }
+  const isLeaderless = (id: string): boolean => input.played?.shapes.get(id)?.why === 'leader';
   const playedOf = (line: Line): PlayedLink | undefined =>
-    input.played?.link({ ...line, id: line.element, process: vipProcessOf(line.kind) });
+    input.played?.link({ ...line, id: line.element, process: vipProcessOf(line.kind) }) ??
+    (line.kind === 'member' && [line.from, line.to].some(isLeaderless) ? 'dead' : undefined);
   return lines.flatMap((line): CanvasLink[] => {
     const { element } = line;
     const selected = input.selection.has(element);
