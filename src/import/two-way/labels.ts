@@ -10,7 +10,7 @@ import {
 } from '../../design/model/topology.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import { firstLine } from '../mermaid/shapes/roles.ts';
-import { withoutMisleadingNames } from '../../design/graph/host-names.ts';
+import { withMermaidNames, withoutMisleadingNames } from '../../design/graph/host-names.ts';
 import { shortHostName } from '../../design/layout/short-names.ts';
 import { addressMask, shownDesign } from '../../picture/shown-design.ts';
 import type { TextShape } from './comparison.ts';
@@ -66,7 +66,7 @@ export function planLabelEdit(
     // A name with a dot has its own domain.
     const whole = read.name.includes('.') ? read.name : read.name + suffix;
     for (const id of meaning.names) {
-      if (id !== element.id && relabelled.has(id)) continue;
+      if (id !== element.id && (relabelled.has(id) || hasHiddenName(index, id))) continue;
       const command = { type: 'rename', id, name: whole.slice(0, 512) } as const;
       plan.run(command, oneLine(is.label));
     }
@@ -78,6 +78,14 @@ export function planLabelEdit(
   if (!said) plan.noteIfUnchanged(texts.notAName, { label: oneLine(was.label) });
 }
 
+/** Whether an etcd member is only drawn with its host's name. It keeps its own if the host is renamed. */
+function hasHiddenName(index: TopologyIndex, id: string): boolean {
+  const [drawn, own] = [withMermaidNames, withoutMisleadingNames].map(
+    (names) => names(index).components.get(id)?.name,
+  );
+  return drawn !== own;
+}
+
 /** An element's name as its label shows it, and the DNS suffix that the label omits. */
 function nameInLabel(
   index: TopologyIndex,
@@ -85,8 +93,8 @@ function nameInLabel(
   stored: string,
   label: string,
 ): { readonly name: string; readonly suffix: string } {
-  const drawn = withoutMisleadingNames(index).components.get(id)?.name ?? stored;
-  // A text from a release up to 0.10 has the stored name also where `withoutMisleadingNames` replaces it.
+  const drawn = withMermaidNames(index).components.get(id)?.name ?? stored;
+  // A text from an earlier release can have the stored name also where `withMermaidNames` replaces it.
   const forms = [drawn, stored].flatMap((name) => {
     const short = shortHostName(index, name);
     return [

@@ -141,7 +141,7 @@ describe('in a scenario', () => {
   it('says what is isolated, and draws no requests to it', () => {
     const scenario = { failed: [], cuts: [['zone-c']] };
     expect(told(scenario)).toEqual(
-      expect.arrayContaining(['zone-c · isolated', 'etcd · no leader', '3 up, 2 connected']),
+      expect.arrayContaining(['zone-c · isolated', 'etcd · unusable', '3 up, 2 connected']),
     );
     const lines = (picture: SvgElement): number => pictureBoundingBoxes(picture).lines.length;
     expect(lines(draw(scenario))).toBeLessThan(lines(draw({ failed: [] })));

@@ -87,11 +87,15 @@ function linkedColumns({ columns, rows, cutLinks, isCut }: DesignTable) {
 }
 
 function drawLine(sheet: PictureSheet, { kind, ends, labelBox }: SiteLink, top?: number): void {
-  const [from, to] = ends.map(({ column }) => roundToTenth(top ?? bottomOf(column)));
   const y = roundToTenth(labelBox.y + labelHeight / 2);
-  const middle = roundToTenth(labelBox.x + labelBox.width / 2);
-  // Two halves, so that a dash touches each zone.
-  const d = `M${ends[0].x} ${from}V${y}H${middle}M${ends[1].x} ${to}V${y}H${middle}`;
+  const [left, right] = [labelBox.x, labelBox.x + labelBox.width].map(roundToTenth);
+  // Each half runs from its zone to the label, so that a dash touches the zone.
+  const halves = ends.map(({ column, x }) => {
+    const start = `M${x} ${roundToTenth(top ?? bottomOf(column))}`;
+    if (x >= left! && x <= right!) return `${start}V${roundToTenth(labelBox.y)}`;
+    return `${start}V${y}H${x < left! ? left : right}`;
+  });
+  const d = halves.join('');
   if (kind === 'cut')
     sheet.drawPath('links', d, sheet.colours.bad, 3, { 'stroke-dasharray': '7 5' });
   else sheet.drawPath('links', d, sheet.colours.etcdLine, 3);

@@ -58,12 +58,11 @@ function joinPeers(
   }
   const bypasses = runs.flatMap((run, at): Pair[] => {
     const later = runs.slice(at + 1).flat();
-    const pairs = run
-      .toReversed()
-      .values()
-      .flatMap((left) => later.map((right): Pair => [left, right]));
-    const found = pairs.find(([left, right]) => !isCut(left.card, right.card));
-    return found === undefined ? [] : [found];
+    for (const left of run.toReversed()) {
+      const right = later.find(({ card }) => !isCut(left.card, card));
+      if (right !== undefined) return [[left, right]];
+    }
+    return [];
   });
   return { joins, bypasses };
 }

@@ -35,7 +35,7 @@ it('draws one frame for each layer, and one arrow between neighbours', () => {
     'subgraph layer-masters["Masters with etcd: needs 2 of 3"]',
     ...[1, 2, 3].map(
       (n) =>
-        `master-${n}("master-${n}<br/>in zone-${'abc'[n - 1]}"):::master --- etcd-${n}[(etcd-${n})]:::dbclass`,
+        `master-${n}("master-${n}<br/>in zone-${'abc'[n - 1]}"):::master --- master-${n}-etcd[(etcd)]:::dbclass`,
     ),
     'layer-workers --> api',
     'api -->|one is active| layer-balancers',
