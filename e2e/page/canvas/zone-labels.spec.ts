@@ -5,8 +5,7 @@ import { expect, test } from '../../support/fixtures.ts';
 /** Two large sites, so that the canvas zooms out, and a small one with a single uplink. */
 const design = topology()
   .zones(3)
-  .stacked(6, { in: ['zone-a', 'zone-b'] })
-  .stacked(1, { in: ['zone-c'] })
+  .stacked(7, { in: ['zone-a', 'zone-a', 'zone-a', 'zone-b', 'zone-b', 'zone-b', 'zone-c'] })
   .oneSegment()
   .with(({ failureDomains: zones }) => {
     for (const [at, name] of ['Hamburg', 'Hannover', 'Bremen'].entries()) zones[at]!.name = name;

@@ -10,6 +10,7 @@ import type { Command } from '../../design/commands/command.ts';
 import { drawView } from '../../picture/mermaid/registry.ts';
 import { viewIds, type ShapeMeaning, type ViewId } from '../../picture/mermaid/view.ts';
 import { printMermaidFlowchart, type MermaidStatement } from '../../format/print-mermaid.ts';
+import { withMermaidNames, withoutMisleadingNames } from '../../design/graph/host-names.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Flowchart } from '../flowchart.ts';
 import { verbatim } from '../../design/model/message.ts';
@@ -155,9 +156,16 @@ it('renames the element of a label, and nothing else', async () => {
         await flowchartOf(printFlowchart(edited)),
       );
       expect(result.notes).toEqual([]);
+      // The label of a host is not that of a member such as `etcd-1`, which shares the host.
+      const index = indexTopology(topology);
+      const staysHidden = (id: string): boolean =>
+        id !== shape.meaning.elements[0] &&
+        withMermaidNames(index).components.get(id)?.name !==
+          withoutMisleadingNames(index).components.get(id)?.name;
+      const renamed = shape.meaning.names.filter((id) => !staysHidden(id));
       const expected = applyCommands(
         topology,
-        shape.meaning.names.map((id) => ({ type: 'rename', id, name: 'Ünï "x"' })),
+        renamed.map((id) => ({ type: 'rename', id, name: 'Ünï "x"' })),
       );
       expect(applyCommands(topology, result.commands)).toEqual(expected);
     }),

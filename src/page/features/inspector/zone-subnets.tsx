@@ -69,6 +69,7 @@ function SubnetField(props: {
     <>
       <TextField
         label={label}
+        layout="row"
         mono
         value={draft.inputProps.value}
         placeholder={t('suchAs', { example: '10.0.1.0/24' })}
