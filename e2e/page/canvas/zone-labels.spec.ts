@@ -18,7 +18,7 @@ test('a zone with a single uplink keeps its whole label', async ({ designer }) =
   await designer.openFiles(file);
   const zone = designer.canvas.shape('zone', 'Bremen');
   await expect(zone).toContainText('via Hamburg');
-  expect(await designer.canvas.zoom()).toBeLessThan(0.8);
+  expect(await designer.canvas.zoom()).toBeLessThan(80);
   for (const text of ['Bremen', 'via Hamburg']) {
     const label = zone.getByText(text, { exact: true });
     expect(await label.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
@@ -32,6 +32,6 @@ test('typing over the subnet of a zone moves its hosts in one undo step', async 
   await inspector.enter(inspector.text('subnet.label'), '10.7.0.0/24');
   await expect(canvas.shape('zone', 'Hannover')).toContainText('10.7.0.0/24');
   await expect(canvas.shape('zone', 'Hamburg')).toContainText('10.0.0.0/24');
-  await designer.undoButton('Move 3 addresses').click();
+  await designer.undoButton(/Move 3 addresses/).click();
   await expect(canvas.shape('zone', 'Hannover')).toContainText('10.0.0.0/24');
 });

@@ -238,14 +238,13 @@ it('asks where a host stands unless every answer gives the same verdict', async 
     fc.property(placed, fc.nat(20), fc.nat(1), (design, at, levels) => {
       const index = withHostMovedOut(indexTopology(design), [at, levels]);
       fc.pre(unplacedHosts(index).length > 0);
-      if (!asksForLocation(index)) {
-        spared(design);
-        expectNoAnswerIsWorse(index);
-        // Only an answer about a location inside a site may improve the verdict.
-        const isOfSites = unplacedHosts(index).every(({ kind }) => isSiteKind(kind));
-        const looks = isOfSites ? verdictsAfterAnswers(index).map(look) : [];
-        expect(looks.filter((each) => each !== look(judge(index)))).toEqual([]);
-      }
+      const isSpared = !asksForLocation(index);
+      if (isSpared) spared(design);
+      if (isSpared) expectNoAnswerIsWorse(index);
+      // Only an answer about a location inside a site may improve the verdict.
+      const isOfSites = unplacedHosts(index).every(({ kind }) => isSiteKind(kind));
+      const looks = isSpared && isOfSites ? verdictsAfterAnswers(index).map(look) : [];
+      expect(looks.filter((each) => each !== look(judge(index)))).toEqual([]);
     }),
     { numRuns },
   );
