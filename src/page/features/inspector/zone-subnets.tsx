@@ -64,7 +64,7 @@ function SubnetField(props: {
   const isPlaceholder = index.topology.network.hostSubnets.some(
     (each) => each.cidr === subnet?.cidr && isPlaceholderSubnet(each),
   );
-  const hint = isPlaceholder ? 'example' : subnet?.declared ? 'subnet.moves' : 'subnet.assumed';
+  const hint = isPlaceholder ? 'placeholder' : subnet?.declared ? 'subnet.moves' : 'subnet.assumed';
   return (
     <>
       <TextField
