@@ -88,6 +88,17 @@ while now=$(($(date +%s) - began)); [ "$now" -lt ${seconds} ]; do
 done
 echo "$last"`;
 
+/** The lab's DNS server has no health checks, so this moves the client as they would. */
+function avoidLostAddresses(stage: WholeStage, lost: readonly SiteHost[]): void {
+  const { site } = stage.design;
+  if (site.endpoint.endpoint?.kind !== 'dns') return;
+  const addresses = site.endpoint.addresses.filter((each) =>
+    lost.every(({ address }) => address !== each),
+  );
+  const endpoint = { ...site.endpoint, addresses };
+  stage.onNewAddress?.({ ...stage.design, site: { ...site, endpoint } });
+}
+
 function cutZone(stage: WholeStage, lost: readonly SiteHost[]): Promise<void> {
   return withTestPods(stage, async () => {
     const ids = lost.map(({ host }) => host.id);
@@ -96,6 +107,7 @@ function cutZone(stage: WholeStage, lost: readonly SiteHost[]): Promise<void> {
     const watch = ({ name }: SiteHost) =>
       stage.hosts.sh(name, watchLookups(seconds), '', 2000 * seconds);
     const watchers = nodesOf(stage).filter((at) => !lost.includes(at));
+    avoidLostAddresses(stage, lost);
     stage.record(await stage.kubectl('-n kube-system get leases'));
     const [answers] = await Promise.all([
       Promise.all(watchers.map(watch)),
