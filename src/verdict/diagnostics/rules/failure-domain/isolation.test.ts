@@ -24,6 +24,23 @@ ruleTester(rule, {
       fix: 'none',
     },
     {
+      name: 'a VIP that cannot leave its zone',
+      topology: topology()
+        .zones(3)
+        .stacked(3)
+        .loadBalancers(2)
+        .vip('10.0.0.100')
+        .with((design) => {
+          design.hosts.findLast(({ name }) => name.startsWith('lb'))!.addresses = ['10.7.0.12'];
+          design.network.hostSubnets = ['10.0.0.0/24', '10.7.0.0/24'].map((cidr) => ({
+            cidr,
+            stretched: true,
+          }));
+        }),
+      diagnostics: [{ messageId: 'isolated', targets: ['network', 'zone-b', 'zone-c'] }],
+      fix: 'none',
+    },
+    {
       name: '2+1, for the zone that can fail',
       topology: topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.100'),
       diagnostics: [{ messageId: 'isolatedOne', targets: ['network', 'zone-b'] }],
