@@ -43,6 +43,12 @@ describe('reading a table', () => {
     expect(readRoles(role)).toEqual({ ok: true, roles: ['external-lb'] });
   });
 
+  it('reads a witness as an etcd member, but not the witness of another system', () => {
+    for (const role of ['Witness', '仲裁节点', 'etcd witness'])
+      expect(readRoles(role)).toEqual({ ok: true, roles: ['etcd'] });
+    expect(readRoles('vSAN witness').ok).toBe(false);
+  });
+
   it.each([
     ['tabs', 'name\trole\nm1\tmaster'],
     ['commas', 'Name, Role\r\nm1, master\r\n'],
