@@ -45,9 +45,24 @@ export function harmOf(sides: readonly SideState[]): number {
   );
 }
 
-function atWorseEnd(index: TopologyIndex, [a, b]: ZoneLink): { link: ZoneLink; harm: number } {
-  const [inA, inB] = [harmOf(sidesOfCut(index, [a, b])), harmOf(sidesOfCut(index, [b, a]))];
-  return inA >= inB ? { link: [a, b], harm: inA } : { link: [b, a], harm: inB };
+interface RatedCut {
+  readonly link: ZoneLink;
+  readonly harm: number;
+  /** The masters that stay usable. Requests to the others hang, even if no client loses the API. */
+  readonly usable: number;
+}
+
+function rateCut(index: TopologyIndex, link: ZoneLink): RatedCut {
+  const sides = sidesOfCut(index, link);
+  const usable = new Set(sides.flatMap(({ usableControlPlanes }) => usableControlPlanes)).size;
+  return { link, harm: harmOf(sides), usable };
+}
+
+const worstFirst = (a: RatedCut, b: RatedCut): number => b.harm - a.harm || a.usable - b.usable;
+
+function atWorseEnd(index: TopologyIndex, [a, b]: ZoneLink): RatedCut {
+  const [inA, inB] = [rateCut(index, [a, b]), rateCut(index, [b, a])];
+  return worstFirst(inA, inB) <= 0 ? inA : inB;
 }
 
 /** Orders the ends of a cut so that the etcd leader is where it does more harm. */
@@ -59,7 +74,7 @@ export function withWorseLeader(index: TopologyIndex, ends: ZoneLink): ZoneLink 
 export const linksToCut = memoizeWeak((index: TopologyIndex): readonly ZoneLink[] =>
   zoneLinksOf(index)
     .map((link) => atWorseEnd(index, link))
-    .toSorted((a, b) => b.harm - a.harm)
+    .toSorted(worstFirst)
     .map(({ link }) => link),
 );
 

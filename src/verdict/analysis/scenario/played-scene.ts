@@ -38,6 +38,8 @@ export interface PlayedShape {
   readonly quorum?: number;
   /** The most voters that reach each other, if a partition or a lost uplink makes them fewer than `up`. */
   readonly connected?: number;
+  /** Whether this member leads etcd, while a cut leaves other members without a leader. */
+  readonly leads?: true;
   /** Whether requests are still sent to this element, and fail. */
   readonly losesRequests?: boolean;
   /** Names of the VIPs that this element holds. */

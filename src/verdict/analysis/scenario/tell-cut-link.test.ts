@@ -4,9 +4,12 @@ import { zoneLinksOf } from '../../../design/graph/zone-links.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
 import { inEnglish, scenarioTexts } from '../../../testing/verdict/tell-scenario.ts';
-import { linksToCut } from './cut-links.ts';
+import { runCommands } from '../../../testing/edits/run-commands.ts';
+import { summariseFailure } from '../../statement/say-failure.ts';
+import { cutOf, linksToCut } from './cut-links.ts';
 import { explainScenario } from './explain-scenario.ts';
 import { failureHeadlineOf } from './tell-failure.ts';
+import { failureTimelineOf } from './timeline.ts';
 
 const sites = ['zone-a', 'zone-a', 'zone-b', 'zone-b'];
 
@@ -48,13 +51,49 @@ describe('a cut link between two sites with a witness', () => {
       what: 'The link between zone-a and zone-b is cut.',
       effect: 'Elsewhere, requests hang for up to 40 s.',
       note: 'This is the worst case, with the etcd leader in zone-a. With the leader in zone-b, the API stops in zone-a. With the leader in zone-c, both ends keep the API. Both ends hold the VIP, so clients in zone-c can reach the wrong one. Quorate assumes that no traffic is rerouted through zone-c.',
+      assumptions:
+        'This is the worst case, with the etcd leader in zone-a. Quorate assumes that no traffic is rerouted through zone-c.',
       advice:
-        'Fewer requests would fail if each master used only its own etcd member. A DNS name with health checks, instead of the VIP, would help clients in zone-c.',
+        'Fewer requests would fail if each master used only its own etcd member. A DNS name with health checks, instead of the VIP, would help clients in zone-c. To prevent this, add a second link on a separate route, or reroute through zone-c.',
       sentence: 'The link between zone-a and zone-b is cut',
     });
     expect(answerTo(onMasters('all'), 'zone-b', 'zone-a')['result']).toBe(
       'The API stops in zone-a',
     );
+  });
+
+  it('puts the leader in the witness for its links, where it costs a site its masters', () => {
+    const [, ...ofWitness] = linksToCut(indexTopology(onMasters('own')));
+    expect(ofWitness.map(([leader]) => leader)).toEqual(['zone-c', 'zone-c']);
+  });
+
+  it('says on the timeline what happens to the workers, and that a third site may keep the API', () => {
+    const design = runCommands(onMasters('own'), {
+      type: 'add-component',
+      kind: 'worker',
+      target: { failureDomain: 'zone-b' },
+    });
+    const [index, scenario] = [indexTopology(design), cutOf(['zone-a', 'zone-b'])];
+    const [, inB, inC] = explainScenario(index, scenario).sides.map((side) =>
+      failureTimelineOf(index, scenario, side).map(({ what }) => inEnglish(what)),
+    );
+    expect(inB).toContain(
+      'The workers here become NotReady. Kubernetes can evict their pods 300 s later',
+    );
+    expect(inC?.[0]).toMatch(/^The API can stop: two hosts hold/);
+  });
+
+  it('says what the likely answer to an open question would change', () => {
+    const drawn = onMasters('own');
+    const checks = { ...drawn.checks, unknown: [{ fact: 'load-balancers' as const }] };
+    const index = indexTopology({ ...drawn, endpoints: [], checks });
+    const scenario = cutOf(['zone-b', 'zone-a']);
+    const told = summariseFailure(index, { scenario, report: explainScenario(index, scenario) });
+    expect(inEnglish(told!.result)).toBe('The API stops');
+    for (const text of [told!.note!, told!.assumptions!])
+      expect(inEnglish(text)).toMatch(
+        /^A question is still open: if .*, the API stops in zone-a\./,
+      );
   });
 
   it('fails requests in both sites if the witness leads, unless masters use their own members', () => {
@@ -64,7 +103,8 @@ describe('a cut link between two sites with a witness', () => {
     expect(answerTo(onMasters('own'), 'zone-c', 'zone-a')).toMatchObject({
       result: 'The API stops in zone-c',
       effect: 'Elsewhere, requests hang for up to 20 s.',
-      advice: 'A DNS name with health checks, instead of the VIP, would help clients in zone-c.',
+      advice:
+        'A DNS name with health checks, instead of the VIP, would help clients in zone-c. To prevent this, add a second link on a separate route, or reroute through zone-b.',
     });
   });
 
@@ -76,7 +116,7 @@ describe('a cut link between two sites with a witness', () => {
 
   it('states the loss where own members are no option', () => {
     expect(answerTo(separateHosts().build(), 'zone-c', 'zone-b')['advice']).toMatch(
-      /no fix for this with etcd on separate hosts\.$/,
+      /no fix for this with etcd on separate hosts\./,
     );
     const design = onMasters('all');
     const kubespray = {
@@ -84,7 +124,7 @@ describe('a cut link between two sites with a witness', () => {
       cluster: { ...design.cluster, installer: 'kubespray' as const },
     };
     expect(answerTo(kubespray, 'zone-c', 'zone-b')['advice']).toMatch(
-      /no fix for this with Kubespray\.$/,
+      /no fix for this with Kubespray\./,
     );
   });
 });

@@ -58,6 +58,8 @@ const texts = localizedTexts({
     'The masters also send requests to the etcd members without a leader. Quorate has no fix for this with etcd on separate hosts.',
   otherInstaller:
     'The masters also send requests to the etcd members without a leader. Quorate has no fix for this with {installer}.',
+  secondLink: 'To prevent this, add a second link on a separate route.',
+  reroute: 'To prevent this, add a second link on a separate route, or reroute through {zones}.',
   dns: 'A DNS name with health checks, instead of the VIP, would help clients in {zones}.',
 });
 
@@ -71,6 +73,8 @@ export interface ToldCutLink {
   readonly result: Message;
   /** Sentences on the etcd leader, the VIP and the assumed routing. */
   readonly notes: readonly Message[];
+  /** Those of `notes` that say what is assumed: the zone of the etcd leader, and the routing. */
+  readonly assumptions: readonly Message[];
   /** Sentences on the changes that would help, or on a loss that no change avoids. */
   readonly advice: readonly Message[];
 }
@@ -83,15 +87,25 @@ export function tellCutLink(
   const sides = report.sides.map(({ state }) => state);
   const unsure = sides.filter(reachesTwoHolders);
   const twice = unsure.length === 0 ? texts.twice : texts.twiceFor;
+  const leader = describeLeader(index, link, sides);
+  const between = zonesBetween(index, link, sides);
+  const routing = between ? [message(texts.noRerouting, { zones: between })] : [];
   return {
     what: message(texts.cut, endNamesOf(index, link)),
     result: describeOutcome(headlines, index, sides),
     notes: [
-      ...describeLeader(index, link, sides),
+      ...leader,
       ...(report.heldTwice.length > 0 ? [message(twice, { zones: zoneNames(index, unsure) })] : []),
-      ...describeRouting(index, link, sides),
+      ...routing,
     ],
-    advice: [...adviseOnMembers(index, sides), ...adviseOnVip(index, link, sides)],
+    assumptions: [...leader.slice(0, 1), ...routing],
+    advice: [
+      ...adviseOnMembers(index, sides),
+      ...adviseOnVip(index, link, sides),
+      ...(harmOf(sides) === 0
+        ? []
+        : [between ? message(texts.reroute, { zones: between }) : message(texts.secondLink)]),
+    ],
   };
 }
 
@@ -181,20 +195,19 @@ function describeLeader(
   ];
 }
 
-function describeRouting(
+/** The names of the zones that still reach both ends. */
+function zonesBetween(
   index: TopologyIndex,
   link: ZoneLink,
   sides: readonly SideState[],
-): Message[] {
+): Message | undefined {
   const { reaches } = connectivityOf(index, cutOf(link));
   const between = sides.filter((_, at) => sides.every((__, other) => reaches(at, other)));
   const zones = zoneIds(
     index,
     between.flatMap(({ hosts }) => hosts),
   ).filter((id) => index.domains.get(id)?.through === undefined);
-  return zones.length === 0
-    ? []
-    : [message(texts.noRerouting, { zones: namesInSentence(index, zones) })];
+  return zones.length === 0 ? undefined : namesInSentence(index, zones);
 }
 
 function adviseOnMembers(index: TopologyIndex, sides: readonly SideState[]): Message[] {
