@@ -30,6 +30,7 @@ const readOf = (fields: string): RegExp =>
 it('lets only `shareLayer2` say whether sites share a layer-2 network', () => {
   expect(filesWith(readOf('stretched|segment'))).toEqual([
     'empty-subnets.ts', // migrates the subnet of a template
+    'move-zone-subnet.ts', // copies it to the subnet that replaces another
     'network-needs.ts', // migrates that subnet to the zones
     'segments.ts',
     'vip-move-question.ts', // stores the answer
