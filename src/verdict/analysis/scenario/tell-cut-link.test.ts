@@ -51,7 +51,7 @@ describe('a cut link between two sites with a witness', () => {
       what: 'The link between zone-a and zone-b is cut.',
       effect: 'Elsewhere, requests hang for up to 40 s.',
       note: 'This is the worst case, with the etcd leader in zone-a. With the leader in zone-b, the API stops in zone-a. With the leader in zone-c, both ends keep the API. Both ends hold the VIP, so clients in zone-c can reach the wrong one. Quorate assumes that no traffic is rerouted through zone-c.',
-      assumptions:
+      caption:
         'This is the worst case, with the etcd leader in zone-a. Quorate assumes that no traffic is rerouted through zone-c.',
       advice:
         'Fewer requests would fail if each master used only its own etcd member. A DNS name with health checks, instead of the VIP, would help clients in zone-c. To prevent this, add a second link on a separate route, or reroute through zone-c.',
@@ -89,11 +89,23 @@ describe('a cut link between two sites with a witness', () => {
     const index = indexTopology({ ...drawn, endpoints: [], checks });
     const scenario = cutOf(['zone-b', 'zone-a']);
     const told = summariseFailure(index, { scenario, report: explainScenario(index, scenario) });
-    expect(inEnglish(told!.result)).toBe('The API stops');
-    for (const text of [told!.note!, told!.assumptions!])
-      expect(inEnglish(text)).toMatch(
-        /^A question is still open: if .*, the API stops in zone-a\./,
-      );
+    expect(inEnglish(told!.result)).toBe('The API stops everywhere');
+    for (const text of [told!.note!, told!.caption!])
+      expect(inEnglish(text)).toMatch(/open question\. If .*, the API stops in zone-a instead\.$/);
+  });
+
+  it('does not count a host outside the subnet of the VIP as a second holder', () => {
+    const design = structuredClone(onMasters('own'));
+    design.hosts.findLast(({ name }) => name.startsWith('lb'))!.addresses = ['10.7.0.12'];
+    design.network.hostSubnets = ['10.0.0.0/24', '10.7.0.0/24'].map((cidr) => ({
+      cidr,
+      stretched: true,
+    }));
+    const { result, note } = answerTo(design, 'zone-b', 'zone-a');
+    expect(result).toBe('The API stops everywhere');
+    expect(note).toMatch(/^zone-b has working masters, but \S+ cannot take over/);
+    expect(note).not.toContain('hold the VIP');
+    expect(answerTo(design, 'zone-a', 'zone-b')['result']).toBe('The API stops in zone-b');
   });
 
   it('fails requests in both sites if the witness leads, unless masters use their own members', () => {

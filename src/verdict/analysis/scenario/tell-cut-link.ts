@@ -11,6 +11,7 @@ import {
 } from '../../../design/model/message.ts';
 import { groupBy } from '../../../design/model/utils/group-by.ts';
 import { joinWithOr } from '../../../design/model/wording/join-list.ts';
+import { describeOutageCause } from '../describe-cause.ts';
 import { vipHeldTwice } from '../describe-stop.ts';
 import { connectivityOf } from '../structure/reach.ts';
 import type { SideState } from '../verdict.ts';
@@ -21,7 +22,7 @@ import type { ScenarioOutcome } from './scenario-report.ts';
 
 const headlines = localizedTexts({
   keeps: 'The API keeps working',
-  stopsEverywhere: 'The API stops',
+  stopsEverywhere: 'The API stops everywhere',
   stops: 'The API stops in {stopped}',
   mayStop: 'The API can stop in {stopped}',
   failsEverywhere: 'Up to {percent}% of API requests fail',
@@ -31,7 +32,7 @@ const headlines = localizedTexts({
 
 const clauses = localizedTexts({
   keeps: 'the API keeps working',
-  stopsEverywhere: 'the API stops',
+  stopsEverywhere: 'the API stops everywhere',
   stops: 'the API stops in {stopped}',
   mayStop: 'the API can stop in {stopped}',
   failsEverywhere: 'up to {percent}% of API requests fail',
@@ -46,6 +47,7 @@ const texts = localizedTexts({
   withLeader: '{outcome} (etcd leader in {zone})',
   cut: 'The link between {a} and {b} is cut',
   noZone: 'locations without a zone',
+  cause: '{zone} has working masters, but {cause}.',
   leader: 'This is with the etcd leader in {zone}.',
   worstLeader: 'This is the worst case, with the etcd leader in {zone}.',
   otherLeader: 'With the leader in {zones}, {outcome}.',
@@ -73,8 +75,8 @@ export interface ToldCutLink {
   readonly result: Message;
   /** Sentences on the etcd leader, the VIP and the assumed routing. */
   readonly notes: readonly Message[];
-  /** Those of `notes` that say what is assumed: the zone of the etcd leader, and the routing. */
-  readonly assumptions: readonly Message[];
+  /** Those of `notes` that a picture needs: causes that it does not show, and what is assumed. */
+  readonly caption: readonly Message[];
   /** Sentences on the changes that would help, or on a loss that no change avoids. */
   readonly advice: readonly Message[];
 }
@@ -88,17 +90,19 @@ export function tellCutLink(
   const unsure = sides.filter(reachesTwoHolders);
   const twice = unsure.length === 0 ? texts.twice : texts.twiceFor;
   const leader = describeLeader(index, link, sides);
+  const causes = describeOtherCauses(index, link, sides);
   const between = zonesBetween(index, link, sides);
   const routing = between ? [message(texts.noRerouting, { zones: between })] : [];
   return {
     what: message(texts.cut, endNamesOf(index, link)),
     result: describeOutcome(headlines, index, sides),
     notes: [
+      ...causes,
       ...leader,
       ...(report.heldTwice.length > 0 ? [message(twice, { zones: zoneNames(index, unsure) })] : []),
       ...routing,
     ],
-    assumptions: [...leader.slice(0, 1), ...routing],
+    caption: [...causes, ...leader.slice(0, 1), ...routing],
     advice: [
       ...adviseOnMembers(index, sides),
       ...adviseOnVip(index, link, sides),
@@ -160,6 +164,24 @@ function zoneNames(index: TopologyIndex, sides: readonly SideState[]): Message {
     sides.flatMap(({ hosts }) => hosts),
   );
   return zones.length > 0 ? namesInSentence(index, zones) : message(texts.noZone);
+}
+
+/** Why the API stops at an end that has working masters, such as a VIP that cannot move there. */
+function describeOtherCauses(
+  index: TopologyIndex,
+  link: ZoneLink,
+  sides: readonly SideState[],
+): Message[] {
+  return link.flatMap((zone) => {
+    const isHere = (host: string): boolean => zoneIdOfHost(index, host) === zone;
+    const side = sides.find(({ hosts }) => hosts.some(isHere));
+    const hasMaster = index.controlPlanes.some(
+      ({ id, host }) => isHere(host) && side?.usableControlPlanes.includes(id),
+    );
+    if (!side?.cause || !hasMaster) return [];
+    const cause = describeOutageCause(index, side, side.cause);
+    return message(texts.cause, { zone: nameMessage(index, zone), cause });
+  });
 }
 
 function describeLeader(
