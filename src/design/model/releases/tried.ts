@@ -55,6 +55,7 @@ const earlierRun = (release: string) => ({ release, isEarlier: true }) as const;
 export const playedClusters: readonly PlayedCluster[] = [
   { ...current, design: 'default', traits: ['vip', 'haproxy', 'flannel'] },
   { ...current, design: 'audited', traits: ['encryption', 'audit-log'] },
+  { ...current, design: 'witness', traits: ['dns', 'haproxy', 'external-etcd'] },
   { ...fromReadme, design: 'tutorial', traits: ['vip', 'haproxy', 'flannel'] },
   { ...fromReadme, design: 'nginx-external-etcd', traits: ['vip', 'nginx', 'external-etcd'] },
   { ...fromReadme, design: 'node-proxies', traits: ['node-proxy'] },
