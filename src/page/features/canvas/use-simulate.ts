@@ -31,8 +31,14 @@ export function useSimulate({ index, layout }: Scene): Simulating {
       const running = simulationIn(session.getState());
       const hosts = layout.shapes.get(id)?.hosts;
       const start = running ?? beginSimulation();
-      const isStack = hosts !== undefined && start.firstCutLocation === null;
-      const next = isStack ? toggleAllFailed(start, hosts) : simulateClick(index, start, id);
+      if (start.firstCutLocation !== null) {
+        // Imported only now, so that the canvas does not wait for the failure model at its start.
+        void import('../../../verdict/analysis/scenario/cut-links.ts').then(({ withWorseLeader }) =>
+          simulate((now) => simulateClick(index, now, id, withWorseLeader) ?? now),
+        );
+        return;
+      }
+      const next = hosts ? toggleAllFailed(start, hosts) : simulateClick(index, start, id);
       if (next === undefined) notify('info', message(noFailure));
       else if (running === null) startSimulation(workspace, next);
       else simulate(() => next);

@@ -1,8 +1,6 @@
 import { useState, type ReactElement } from 'react';
-import {
-  propertySwitchCommands,
-  type PropertyChooser,
-} from '../../../verdict/advice/switches/choosers.ts';
+import { type PropertyChooser } from '../../../verdict/advice/switches/choosers.ts';
+import { propertySwitchCommands } from '../../../verdict/advice/switches/property-switch.ts';
 import type { SwitchOption } from '../../../verdict/advice/switches/switch-options.ts';
 import { asSentences } from '../../../verdict/statement/statement.ts';
 import { severityOfColour } from '../../platform/react/severity-of-colour.ts';

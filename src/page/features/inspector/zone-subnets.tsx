@@ -16,11 +16,10 @@ import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import { texts } from './texts.ts';
 
-/** A field for each subnet of a zone, or an empty one. Nothing if `id` is not a zone. */
+/** A field for each subnet of a zone, or an empty one. */
 export function ZoneSubnets({ id }: { id: string }): ReactNode {
   const t = useTexts(texts);
   const index = usePositionFreeIndex();
-  if (index.domains.get(id)?.kind !== 'zone') return null;
   const subnets = subnetsOfZone(index, id);
   // The key is the position, so that the field keeps the focus when its subnet changes.
   return Array.from({ length: Math.max(1, subnets.length) }, (_, at) => (
