@@ -2,7 +2,6 @@ import { expect, test } from '@playwright/test';
 import * as fc from 'fast-check';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import { templateById } from '../../../src/design/model/templates/registry.ts';
-import { downgradeForOldMermaid } from '../../../src/picture/files/page-text.ts';
 import { drawView, views } from '../../../src/picture/mermaid/registry.ts';
 import { guideIds, guidePrefix, titleShapeId } from '../../../src/picture/mermaid/words.ts';
 import { drawViewWithPanelOptions } from '../../../src/picture/mermaid/short-view.ts';
@@ -90,7 +89,7 @@ for (const version of ['9.1.7', '10.9.8', '11.17.2', '12.4.1', '13.0.0']) {
       const index = indexTopology(templateById(template)!.build());
       const { text, shapes } = drawView(index, 'cluster', { caption });
       for (const theme of ['default', 'dark'] as const) {
-        const drawn = await measureMermaid(page, downgradeForOldMermaid(text), theme);
+        const drawn = await measureMermaid(page, text, theme);
         expect(drawn.crossings, text).toEqual([]);
         expect(drawn.contrast, text).toBeGreaterThanOrEqual(4.5);
         expect(drawn.width, text).toBeLessThanOrEqual(widest);

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { isUnknown } from '../../design/model/provenance/unknown-facts.ts';
 import { readFlowchart } from '../../import/mermaid/read-flowchart.ts';
-import { downgradeForOldMermaid } from '../../picture/files/page-text.ts';
 import { drawView } from '../../picture/mermaid/registry.ts';
 import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
@@ -14,7 +13,7 @@ it.each(['en', 'zh'] as const)(
     design.checks.unknown = [{ fact: 'load-balancers' }];
     const { text } = drawView(indexTopology(design), 'cluster', { language });
     expect(text).toMatch(/-->\|.*VIP/);
-    const read = readFlowchart(await flowchartOf(downgradeForOldMermaid(text)), 'page').design;
+    const read = readFlowchart(await flowchartOf(text), 'page').design;
     expect(read.topology.checks.leftOut).toBeUndefined();
     expect(read.topology.endpoints).toEqual([]);
     expect(isUnknown(read.topology, 'load-balancers')).toBe(true);

@@ -2,16 +2,14 @@ import type { Diagram } from '../mermaid/view.ts';
 import type { Message } from '../../design/model/message.ts';
 import { designCommentLines, appendDesignComment } from '../mermaid/design-comment.ts';
 import type { DocJob } from './doc-format.ts';
-import { downgradeForOldMermaid } from './page-text.ts';
 
 /**
  * Returns the Mermaid text of a job for a separate file, with the design in comments if format and
  * size allow it.
  */
 export function mermaidWithDesign({ diagram, carried }: DocJob): Pick<Diagram, 'text' | 'notes'> {
-  const text = downgradeForOldMermaid(diagram.text);
-  if (carried === undefined) return { text, notes: diagram.notes };
-  return appendDesignComment({ ...diagram, text }, carried.word, carried.drawn);
+  if (carried === undefined) return diagram;
+  return appendDesignComment(diagram, carried.word, carried.drawn);
 }
 
 /** A diagram for a page, and its design for a comment after it. */
@@ -27,12 +25,11 @@ export interface PageDiagram {
  * after it. Inside the diagram, the design would count towards a site's limit, such as the 2,000
  * characters of an issue in GitLab.
  */
-export function diagramForPage(job: DocJob): PageDiagram {
-  const { diagram, carried } = job;
-  const text = downgradeForOldMermaid(diagram.text);
+export function diagramForPage({ diagram, carried }: DocJob): PageDiagram {
+  const { text, notes } = diagram;
   return {
     text,
     design: carried === undefined ? [] : designCommentLines(text, carried.word, carried.drawn),
-    notes: diagram.notes,
+    notes,
   };
 }

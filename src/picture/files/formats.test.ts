@@ -8,7 +8,6 @@ import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
 import { stripDesignComments } from '../../testing/imports/strip-design-comments.ts';
 import { readDesignComment } from '../mermaid/design-comment.ts';
 import { formatIds, type DocJob, type FormatId } from './doc-format.ts';
-import { downgradeForOldMermaid } from './page-text.ts';
 import { docFormats } from './registry.ts';
 
 async function writeAsText(format: FormatId, from: DocJob): Promise<string> {
@@ -20,11 +19,25 @@ it.each(formatIds)('%s has its own name as id', (id) => {
   expect(docFormats[id].id).toBe(id);
 });
 
+it('tells screen readers what the diagram shows', () => {
+  const design = topology('Shop').loadBalancers(2).stacked(1).build();
+  const text = stubRenderJob(design).diagram.text;
+  expect(text).toMatch(
+    /^flowchart TD\naccTitle: Shop · Cluster\naccDescr: Fails if lb-1 is lost: .*\n/m,
+  );
+  expect(stubRenderJob(design, { language: 'zh', noTitle: true }).diagram.text).toContain(
+    'accDescr: 2 台负载均衡器、1 个 master、1 个 etcd 成员\n',
+  );
+  expect(stubRenderJob(topology().build(), { noTitle: true }).diagram.text).not.toContain(
+    'accDescr',
+  );
+});
+
 describe('text for pages', () => {
   it('is the diagram inside the markup of its format', async () => {
     const from = stubRenderJob(hostileDesign);
     const plain = await writeAsText('mermaid', from);
-    const page = downgradeForOldMermaid(from.diagram.text);
+    const page = from.diagram.text;
     expect(stripDesignComments(plain)).toBe(page);
     const back = readDesignComment(plain, 'x.mmd')?.design;
     expect(back?.ok === true && encodeTopology(back.topology)).toBe(from.carried?.word);

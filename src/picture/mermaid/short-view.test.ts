@@ -10,7 +10,6 @@ import { awkwardText } from '../../testing/generators/awkward-text.ts';
 import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { devicesIn } from '../../design/model/load-balancing/devices.ts';
-import { downgradeForOldMermaid } from '../files/page-text.ts';
 import { drawView } from './registry.ts';
 import { drawViewWithPanelOptions, defaultViewOf, offeredViews } from './short-view.ts';
 import { viewIds, type ViewId } from './view.ts';
@@ -151,10 +150,7 @@ it('gives a title that an import does not see, whatever it says', async () => {
         });
         expect(text).toContain('quorate-title[');
         expect(text.match(/%%\{|<(?!br\/>|-)/g)).toEqual(['%%{']);
-        const [titled, plain] = [
-          await flowchartOf(downgradeForOldMermaid(text)),
-          await flowchartOf(textOf(stacked, view)),
-        ];
+        const [titled, plain] = [await flowchartOf(text), await flowchartOf(textOf(stacked, view))];
         expect({ ...titled, vertices: new Set(titled.vertices) }).toEqual({
           ...plain,
           vertices: new Set(plain.vertices),
@@ -171,13 +167,6 @@ describe('notes', () => {
     expect(text).toContain('\n  master-3 -.- note1>"On loan until May"]:::note\n');
     expect(text).toMatch(/FRA-1\]\n(?: {2}.*\n)+ {2}note2>"etcd over dark fibre"\]:::note\nend/);
     expect(text).toContain('\nnote3>"Phase 2"]:::note\n');
-  });
-
-  it('keep their line in a text for an old Mermaid', async () => {
-    const { text } = drawView(indexTopology(shop), 'failure-domains', {});
-    expect((await flowchartOf(downgradeForOldMermaid(text))).edges).toEqual(
-      (await flowchartOf(text)).edges,
-    );
   });
 
   it('add one shape and nothing else, whatever they say', async () => {

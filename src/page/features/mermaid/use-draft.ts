@@ -11,7 +11,6 @@ import type { Topology } from '../../../design/model/topology.ts';
 import { directionOf, reconcileTextEdits } from '../../../import/two-way/reconcile.ts';
 import {
   mermaidTextOf,
-  mermaidTextOfDraft,
   mermaidWork,
   type MermaidDraft,
 } from '../../platform/drawing/mermaid-panel-state.ts';
@@ -130,7 +129,7 @@ export async function proposeEdits(
   draft: MermaidDraft,
 ): Promise<TextProposal | TextMistake> {
   const { drawn } = draft;
-  const text = mermaidTextOfDraft(draft);
+  const text = draft.text.trimEnd();
   const edited = await parseFlowchart(text);
   if (!edited.ok) return edited;
   const known = await parseFlowchart(drawn.text);

@@ -4,7 +4,6 @@ import type { Language } from '../../../design/model/message.ts';
 import { viewIds } from '../../../design/model/schema/views.ts';
 import { captionOf } from '../../../picture/files/drawn/caption.ts';
 import { mermaidBlock } from '../../../picture/files/formats/markdown.ts';
-import { downgradeForOldMermaid, restoreInvisibleLinks } from '../../../picture/files/page-text.ts';
 import {
   drawViewWithPanelOptions,
   defaultViewOf,
@@ -90,12 +89,7 @@ export function drawMermaidView(
  * would show as an empty line.
  */
 export function mermaidTextOf({ text }: Diagram): string {
-  return downgradeForOldMermaid(text.trimEnd());
-}
-
-/** A draft as it is parsed, drawn and copied: its invisible links are still the right ones. */
-export function mermaidTextOfDraft({ text, drawn }: MermaidDraft): string {
-  return restoreInvisibleLinks(text, drawn.text).trimEnd();
+  return text.trimEnd();
 }
 
 /**
@@ -113,7 +107,7 @@ export function mermaidToCopy(
   const view = shownMermaidView(index, work);
   const draft = source === 'panel' ? work?.drafts?.[view] : undefined;
   const text = draft
-    ? withoutVerdict(mermaidTextOfDraft(draft))
+    ? withoutVerdict(draft.text.trimEnd())
     : mermaidTextOf(drawMermaidView(index, view, session.getState().language, chosen));
   return chosen.mermaidAsMarkdown ? mermaidBlock(text) : text;
 }
