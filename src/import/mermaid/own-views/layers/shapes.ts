@@ -198,7 +198,8 @@ export function readLayerShape(
       places: host === undefined ? places : [host],
       settings:
         kind === 'load-balancer'
-          ? softwareSetting(lines.find((line) => fixedLines.has(line)) ?? frame.title)
+          ? (vertex.stated?.settings ??
+            softwareSetting(lines.find((line) => fixedLines.has(line)) ?? frame.title))
           : {},
       isUnnamed,
       ...(kind === 'empty' && { hasNoRole: true }),
