@@ -49,9 +49,7 @@ export function measureMermaid(
       library.initialize({ startOnLoad: false, theme: look, flowchart: { useMaxWidth: false } });
       const main = document.querySelector('main')!;
       main.innerHTML = '';
-      // Mermaid 9 returns the SVG itself.
-      const drawn: string | { svg: string } = await library.render('drawn', source);
-      main.innerHTML = typeof drawn === 'string' ? drawn : drawn.svg;
+      main.innerHTML = (await library.render('drawn', source)).svg;
       const all = (selector: string) => [...main.querySelectorAll<SVGGeometryElement>(selector)];
       const idOf = ({ id, dataset }: SVGElement) =>
         id.replace(/^drawn-/, '').replace(/^flowchart-(.*)-\d+$/, '$1') || (dataset['id'] ?? '');
@@ -63,10 +61,10 @@ export function measureMermaid(
         })),
         ...all('.cluster').flatMap((frame) => [
           { id: idOf(frame), box: outlineOf(frame) },
-          {
+          ...[...frame.querySelectorAll('.cluster-label')].map((title) => ({
             id: `the title of ${idOf(frame)}`,
-            box: frame.querySelector('.cluster-label')!.getBoundingClientRect(),
-          },
+            box: title.getBoundingClientRect(),
+          })),
         ]),
       ];
       const isIn = ({ x, y }: DOMPoint, { left, right, top, bottom }: DOMRect, margin: number) =>
@@ -99,13 +97,20 @@ export function measureMermaid(
           return sum + linear * [0.2126, 0.7152, 0.0722][at]!;
         }, 0.05);
       // The frame of the request path has no fill, so the site decides the contrast of its title.
-      const contrasts = all('.node:not(.gap), .cluster:not(.route)').map((shape) => {
-        const label = shape.querySelector('text, span.nodeLabel')!;
+      const contrasts = all('.node:not(.gap), .cluster:not(.route, .gap)').flatMap((shape) => {
+        const label = shape.querySelector('text, span.nodeLabel');
+        if (!label?.textContent.trim()) return [];
         const style = getComputedStyle(label);
         const ink = luminance(label instanceof SVGElement ? style.fill : style.webkitTextFillColor);
-        const { fill } = getComputedStyle(shape.querySelector('rect, path')!);
-        // Without a fill, the site's background could have any colour.
-        const ground = fill === 'none' ? ink : luminance(fill);
+        const { x, y } = label.getBoundingClientRect();
+        const frames = all('.cluster').filter((each) =>
+          isIn(new DOMPoint(x, y), outlineOf(each), 0),
+        );
+        const fill = [shape, ...frames.toReversed()]
+          .map((each) => getComputedStyle(each.querySelector('rect, path')!).fill)
+          .find((each) => each !== 'none');
+        // Without a fill behind it, the site's background could have any colour.
+        const ground = fill === undefined ? ink : luminance(fill);
         return Math.max(ink / ground, ground / ink);
       });
       return {

@@ -24,7 +24,8 @@ export function wrappedToFit(
   return undefined;
 }
 
-function wrappedRow(row: CellRow, most: number): CellRow[] {
+/** Breaks a row of cells into rows with at most `most` items in each cell. */
+export function wrappedRow<Item>(row: readonly (readonly Item[])[], most: number): Item[][][] {
   const longest = Math.max(...row.map((cell) => cell.length));
   const length = Math.ceil(longest / most);
   // Four shapes become two and two, which is narrower than three and one.
@@ -71,11 +72,11 @@ export function lineCountOf(cells: CellRow): number {
 
 /** Chains of ids that put each cell below the one before it, except where `hasArrow` already does. */
 export function chainsDown(
-  cells: readonly Cell[],
+  cells: readonly (readonly { readonly id: string }[])[],
   hasArrow: (from: string, to: string) => boolean,
 ): string[][] {
   const chains: string[][] = [];
-  const idAt = (cell: Cell, at: number): string => (cell[at] ?? cell.at(-1)!).id;
+  const idAt = (cell: (typeof cells)[number], at: number): string => (cell[at] ?? cell.at(-1)!).id;
   for (const [row, lower] of cells.slice(1).entries()) {
     const upper = cells[row]!;
     for (let at = 0; at < Math.max(upper.length, lower.length); at += 1) {
