@@ -1,5 +1,5 @@
 /**
- * Finds edits in a diagram without the code that drew it. An unedited diagram must never seem
+ * Finds edits in a text up to 0.13, which has no checksums. An unedited diagram must never seem
  * edited, and `readFlowchart` can misread one. So only what a label spells out counts.
  */
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
@@ -12,9 +12,9 @@ import { isNoteShape } from '../mermaid/simplify/flowchart-notes.ts';
 
 /** The views that name every component of a kind, if they name one. */
 const viewsOfKind: readonly (readonly [ComponentKind, readonly string[]])[] = [
-  ['control-plane', ['cluster', 'failure-domains', 'traffic', 'etcd']],
+  ['control-plane', ['cluster', 'failure-domains', 'load-balancing', 'traffic', 'etcd']],
   ['etcd', ['cluster', 'failure-domains', 'etcd']],
-  ['load-balancer', ['cluster', 'failure-domains', 'traffic']],
+  ['load-balancer', ['cluster', 'failure-domains', 'load-balancing', 'traffic']],
 ];
 
 /** The keys of lines that name programs or roles, or count hosts. */
@@ -56,7 +56,9 @@ export function contradictionsOf(
     keys.has(key) && !placeKeys.includes(key) && !otherKeys.includes(key) && !noName.test(key);
   const stemOf = (key: string): string => key.replace(/(?<!\d)\d+$/, '#');
   const differences = viewsOfKind.flatMap(([kind, views]) => {
-    const [drawn, stored] = [membersOf(read, kind), membersOf(design, kind)];
+    // This view names the programs on a host, which can be misread as further hosts.
+    const drawn = view === 'load-balancing' ? [] : membersOf(read, kind);
+    const stored = membersOf(design, kind);
     const stems = new Set(stored.flatMap((each) => each.keys.map(stemOf)));
     const added = [
       ...drawn.flatMap(({ names }) => names),

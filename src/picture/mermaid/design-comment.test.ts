@@ -82,7 +82,7 @@ it('survives indentation, CRLF, quoting and blank lines', () => {
 it('consists of short lines of safe characters', () => {
   const { plain, full } = drawWithAndWithoutDesign(small, 'cluster');
   const lines = full.text.slice(plain.text.length).trimEnd().split('\n');
-  expect(lines[0]).toBe('%% quorate1-view:cluster,layers3,TD,en,roles,zone,colours,api');
+  expect(lines[0]).toBe('%% quorate1-view:cluster,layers,TD,en,roles,zone,colours,api');
   for (const line of lines) expect(line).toMatch(/^%% quorate1[:+-][A-Za-z0-9_:,-]{1,84}$/);
 });
 
