@@ -85,7 +85,7 @@ const ownForms: readonly RegExp[] = [
 
 /** Files of one diagram, from any author: Mermaid, alone and in a block of a page, and PDF. */
 const commonForms: readonly RegExp[] = [
-  /^flowchart (?:LR|TD)\n/,
+  /^(?:---\ntitle: .*\n---\n)?flowchart (?:LR|TD)\n/,
   /^(`{3,})mermaid\n(?:(?!\1).*\n)*\1\s*$/,
   /^\{\{< mermaid >\}\}\n(?:(?!\{\{<).*\n)*\{\{< \/mermaid >\}\}\s*$/,
   /^\[mermaid\]\n\.{4}\n(?:(?!\.{4}).*\n)*\.{4}\s*$/,

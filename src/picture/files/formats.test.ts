@@ -6,6 +6,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
 import { stripDesignComments } from '../../testing/imports/strip-design-comments.ts';
+import { readAnyFile } from '../../import/open/read-any-file.ts';
 import { readDesignComment } from '../mermaid/design-comment.ts';
 import { formatIds, type DocJob, type FormatId } from './doc-format.ts';
 import { docFormats } from './registry.ts';
@@ -75,6 +76,28 @@ describe('text for pages', () => {
 it.each(['markdown', 'asciidoc'] as const)('adds no note to a long diagram in %s', async (id) => {
   const from = stubRenderJob(topology().stacked(21).loadBalancers(2).build());
   expect((await docFormats[id].write(from)).notes).toEqual(from.diagram.notes);
+});
+
+describe('the front matter of a text', () => {
+  const design = topology('Shop: #1 --- EU').zones(3).loadBalancers(2).stacked(3).build();
+  const opened = async (text: string, name: string) => {
+    const reading = await readAnyFile(new TextEncoder().encode(text), name);
+    return 'candidates' in reading ? reading.candidates[0]?.result.design : undefined;
+  };
+
+  it.each(['mermaid', 'markdown', 'hugo'] as const)('is read from a pasted %s', async (format) => {
+    const whole = await writeAsText(format, stubRenderJob(design));
+    const drawn = await writeAsText(format, stubRenderJob(design, { carry: false }));
+    const copies = [
+      (text: string) => text,
+      (text: string) => `\n${text}`.replaceAll('\n', '\r\n'),
+      (text: string) => text.replaceAll(/^/gm, '  '),
+    ];
+    for (const copy of copies) {
+      expect(await opened(copy(whole), 'pasted')).toMatchObject({ topology: design, notes: [] });
+      expect((await opened(copy(drawn), 'pasted'))?.name).toMatch(/^Shop.*EU$/);
+    }
+  });
 });
 
 describe('svg', () => {

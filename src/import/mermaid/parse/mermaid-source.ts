@@ -72,8 +72,11 @@ function endOfFrontMatter(lines: readonly string[]): number {
 /** Returns the title from the front matter of a diagram, or undefined. */
 export function diagramTitle(original: string): string | undefined {
   const lines = original.replace(/\r\n?/g, '\n').split('\n');
-  for (const line of lines.slice(0, endOfFrontMatter(lines))) {
-    const title = /^title:\s*(\S.*)$/.exec(line.slice(0, 1_000))?.[1]?.trim();
+  const matter = lines.slice(0, endOfFrontMatter(lines));
+  // A block in a list is indented as a whole.
+  const indent = matter.at(-1)?.indexOf('-');
+  for (const line of matter) {
+    const title = /^title:\s*(\S.*)$/.exec(line.slice(indent).slice(0, 1_000))?.[1]?.trim();
     if (title !== undefined) return title.replace(/^(["'])(.*)\1$/, '$2').trim() || undefined;
   }
   return undefined;
