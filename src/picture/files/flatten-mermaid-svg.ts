@@ -15,6 +15,8 @@ interface Context {
   readonly part: (typeof parts)[number] | undefined;
   /** The colour of a text that states none. Undefined is the picture's colour for text. */
   readonly textFill: string | undefined;
+  /** Whether this is a shape without an outline. It is only text, in the picture's colour. */
+  readonly isBare?: boolean;
 }
 
 const shapes = new Set(['rect', 'circle', 'ellipse', 'line', 'polygon', 'path']);
@@ -49,16 +51,20 @@ function groupLines(group: ParsedSvgElement, outer: Context): string[] {
   const classes = (group.attributes['class'] ?? '').split(' ');
   const part = parts.find((name) => classes.includes(name)) ?? outer.part;
   const textFill = part === 'cluster' ? outlineColourOf(children[0]) : undefined;
-  const context = { ...outer, part, textFill };
+  const isBare = outer.isBare === true || (part === 'node' && children.some(lacksOutline));
+  const context = { ...outer, part, textFill, isBare };
   const lines = children.flatMap((child) => {
     if (child.name === 'g' || child.name === 'a') return groupLines(child, context);
     if (child.name === 'text') return textLines(child, context);
-    return shapes.has(child.name) ? shapeLines(child, context) : [];
+    return shapes.has(child.name) && !isBare ? shapeLines(child, context) : [];
   });
   const transform = transformOf(group);
   if (lines.length === 0 || transform === undefined) return lines;
   return [singleLineSvgTag('g', { transform }).replace(/\/>$/, '>'), ...lines, '</g>'];
 }
+
+const lacksOutline = ({ name, attributes }: ParsedSvgElement): boolean =>
+  name === 'rect' && attributes['stroke'] === 'none';
 
 /** The colour of a frame that is only an outline. Its title gets the same colour. */
 function outlineColourOf(frame: ParsedSvgElement | undefined): string | undefined {
@@ -66,7 +72,7 @@ function outlineColourOf(frame: ParsedSvgElement | undefined): string | undefine
   return fill === 'none' && stroke !== 'none' ? stroke : undefined;
 }
 
-function textLines(text: ParsedSvgElement, { textFill }: Context): string[] {
+function textLines(text: ParsedSvgElement, { textFill, isBare }: Context): string[] {
   const { fill = textFill, ...style } = statedStyle(text, ['fill', 'opacity', 'font-size']);
   const spans = elementsIn(text);
   // A `<tspan>` without `y` continues its line in another style.
@@ -91,7 +97,7 @@ function textLines(text: ParsedSvgElement, { textFill }: Context): string[] {
         text.attributes['text-anchor'] === 'middle'
           ? undefined
           : (text.attributes['text-anchor'] ?? 'start'),
-      fill: fill === pictureColours.light.text ? undefined : fill,
+      fill: isBare || fill === pictureColours.light.text ? undefined : fill,
       ...style,
       'font-weight': ifAllHave('font-weight', 'bold'),
       'font-style': ifAllHave('font-style', 'italic'),
@@ -112,7 +118,7 @@ function shapeLines(shape: ParsedSvgElement, context: Context): string[] {
 
 function paintOf(shape: ParsedSvgElement, { part, theme }: Context): SvgAttributes {
   const own = statedStyle(shape, ['fill', 'stroke', 'stroke-width', 'stroke-dasharray', 'opacity']);
-  const { zone, frame, line, cards } = pictureColours[theme];
+  const { ground, zone, frame, line, cards } = pictureColours[theme];
   if (part === 'edgeLabel') return { fill: grounds[theme] };
   // An arrowhead has a fill, and a line has none.
   if (part === 'edge')
@@ -120,7 +126,8 @@ function paintOf(shape: ParsedSvgElement, { part, theme }: Context): SvgAttribut
   if (part !== 'cluster') return { fill: cards.host.fill, stroke: cards.host.edge, ...own };
   if (own['stroke'] === 'none') return { fill: 'none', stroke: 'none' };
   // The text gives frames light colours, because it does not know the site. Here the theme is known.
-  return { fill: zone, stroke: frame, ...(own['fill'] !== pictureColours.light.zone && own) };
+  if (own['fill'] === pictureColours.light.zone) return { fill: zone, stroke: frame };
+  return { fill: zone, stroke: frame, ...own, ...(own['fill'] === '#fff' && { fill: ground }) };
 }
 
 /**
