@@ -1,16 +1,18 @@
 import { createStore } from 'zustand';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { Language } from '../../../design/model/message.ts';
-import { viewIds } from '../../../design/model/schema/views.ts';
 import { captionOf } from '../../../picture/files/drawn/caption.ts';
 import { mermaidBlock } from '../../../picture/files/formats/markdown.ts';
 import {
   drawViewWithPanelOptions,
   defaultViewOf,
-  offeredViews,
+  offeredPanelViews,
+  panelViews,
+  viewIdOf,
+  type PanelView,
 } from '../../../picture/mermaid/short-view.ts';
 import { withoutVerdict } from '../../../picture/mermaid/title.ts';
-import type { Diagram, ViewId } from '../../../picture/mermaid/view.ts';
+import type { Diagram } from '../../../picture/mermaid/view.ts';
 import type { Preferences } from '../../store/preferences-store.ts';
 import { topologyIndex, type Workspace } from '../react/workspace.tsx';
 
@@ -23,8 +25,8 @@ export interface MermaidDraft {
 /** What the user has done in the Mermaid panel of one design. */
 export interface MermaidWork {
   /** Absent until the user chooses a view or types in one. */
-  readonly view?: ViewId;
-  readonly drafts?: { readonly [View in ViewId]?: MermaidDraft | undefined };
+  readonly view?: PanelView;
+  readonly drafts?: { readonly [View in PanelView]?: MermaidDraft | undefined };
 }
 
 /**
@@ -53,13 +55,13 @@ mermaidWork.subscribe((all) => {
 export function mermaidTabsOf(
   index: TopologyIndex,
   work: MermaidWork | undefined,
-): readonly ViewId[] {
-  const offered = offeredViews(index);
-  return viewIds.filter((id) => offered.includes(id) || work?.drafts?.[id] !== undefined);
+): readonly PanelView[] {
+  const offered = offeredPanelViews(index);
+  return panelViews.filter((id) => offered.includes(id) || work?.drafts?.[id] !== undefined);
 }
 
 /** The view that the user chose, or the default view if that one has no tab. */
-export function shownMermaidView(index: TopologyIndex, work: MermaidWork | undefined): ViewId {
+export function shownMermaidView(index: TopologyIndex, work: MermaidWork | undefined): PanelView {
   return mermaidTabsOf(index, work).find((id) => id === work?.view) ?? defaultViewOf(index);
 }
 
@@ -71,7 +73,7 @@ type MermaidPreferences = Pick<
 /** A view with the options of the Mermaid panel, which Export uses too. */
 export function drawMermaidView(
   index: TopologyIndex,
-  view: ViewId,
+  view: PanelView,
   language: Language,
   { mermaidComponents, mermaidAddresses, mermaidDirections, mermaidTitle }: MermaidPreferences,
 ): Diagram {
@@ -80,7 +82,7 @@ export function drawMermaidView(
     caption: mermaidTitle ? captionOf(index, { language }) : undefined,
     components: mermaidComponents,
     addresses: mermaidAddresses,
-    direction: mermaidDirections[view],
+    direction: mermaidDirections[viewIdOf(view)],
   });
 }
 
