@@ -11,10 +11,15 @@ import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { devicesIn } from '../../design/model/load-balancing/devices.ts';
 import { drawView } from './registry.ts';
-import { drawViewWithPanelOptions, defaultViewOf, offeredViews } from './short-view.ts';
-import { viewIds, type ViewId } from './view.ts';
+import {
+  drawViewWithPanelOptions,
+  defaultViewOf,
+  offeredPanelViews,
+  type PanelView,
+} from './short-view.ts';
+import { viewIds } from './view.ts';
 
-function textOf(design: Topology, view: ViewId, components = false): string {
+function textOf(design: Topology, view: PanelView, components = false): string {
   return drawViewWithPanelOptions(indexTopology(design), view, { language: 'en', components }).text;
 }
 
@@ -72,13 +77,16 @@ it('opens on the view that shows the design', () => {
   ]);
 });
 
-it('offers only the views that have something to show', () => {
-  const designs = [topology().build(), pair, stacked, shop];
-  expect(designs.map((design) => offeredViews(indexTopology(design)))).toEqual([
-    ['cluster'],
-    ['cluster', 'load-balancing'],
-    ['cluster', 'load-balancing'],
-    ['cluster', 'load-balancing', 'failure-domains'],
+it('offers each view that has something of its own to show', () => {
+  const inRacks = topology().zones(12).stacked(12).build();
+  const designs = [topology().build(), pair, stacked, shop, bank, inRacks];
+  expect(designs.map((design) => offeredPanelViews(indexTopology(design)).join(' '))).toEqual([
+    'cluster',
+    'cluster load-balancing',
+    'cluster load-balancing traffic etcd',
+    'cluster load-balancing traffic failure-domains etcd zones',
+    'cluster load-balancing failure-domains etcd zones',
+    'cluster failure-domains etcd',
   ]);
 });
 
@@ -102,7 +110,7 @@ it.each(viewIds)('shows no address and no DNS name in the view %s if they are of
 });
 
 it('shows the DNS name of the API', () => {
-  expect(textOf(shop, 'traffic')).toContain('api-vip("api-vip<br/>k8s.shop.de<br/>10.0.0.100")');
+  expect(textOf(shop, 'traffic')).toContain('(VIP)<br/>k8s.shop.de<br/>10.0.0.100:6443');
 });
 
 describe.each([false, true])('without the encoded design (components: %s)', (components) => {
@@ -112,7 +120,9 @@ describe.each([false, true])('without the encoded design (components: %s)', (com
       const view = defaultViewOf(indexTopology(design));
       const text = textOf(design, view, components);
       const back = await importMermaidText(text);
-      expect(outlineOfDesign(back)).toEqual(outlineOfDesign(design));
+      // Only plain Cluster has notes.
+      const shown = components ? { ...design, notes: [] } : design;
+      expect(outlineOfDesign(back)).toEqual(outlineOfDesign(shown));
       expect(back.links).toHaveLength(design.links.length);
       const masters = indexTopology(back).controlPlanes.map(({ name }) => name);
       expect(masters).toEqual(masters.toSorted());
@@ -120,17 +130,19 @@ describe.each([false, true])('without the encoded design (components: %s)', (com
   );
 
   it.each(Object.entries({ shop, bank }))('so are the zones of “%s”', async (_, design) => {
-    const back = await importMermaidText(textOf(design, 'failure-domains', components));
-    expect(outlineOfDesign(back)).toEqual(outlineOfDesign(design));
+    for (const view of ['failure-domains', 'zones'] as const) {
+      const back = await importMermaidText(textOf(design, view, components));
+      expect(outlineOfDesign(back)).toEqual(outlineOfDesign({ ...design, notes: [] }));
+    }
   });
 });
 
 it('draws devices between their address and the masters, without programs', () => {
   expect(devicesIn(bank).size).toBe(2);
-  expect(textOf(bank, 'traffic')).toContain('f5-1 & f5-2 --> master-1 & master-2 & master-3');
+  expect(textOf(bank, 'traffic')).toContain('f5-1 --> master-1 & master-2 & master-3');
   const text = textOf(bank, 'load-balancing');
   expect(text).toContain('f5-2["f5-2<br/>appliance"]');
-  expect(text).not.toMatch(/haproxy|keepalived/);
+  expect(text).not.toMatch(/haproxy|keepalived/i);
 });
 
 it('gives a title that an import does not see, whatever it says', async () => {
@@ -148,7 +160,7 @@ it('gives a title that an import does not see, whatever it says', async () => {
           components: false,
           caption,
         });
-        expect(text).toContain('quorate-title[');
+        expect(text).toMatch(/^---\ntitle: ".*"\n---\nflowchart /);
         expect(text.match(/%%\{|<(?!br\/>|-)/g)).toEqual(['%%{']);
         const [titled, plain] = [await flowchartOf(text), await flowchartOf(textOf(stacked, view))];
         expect({ ...titled, vertices: new Set(titled.vertices) }).toEqual({
@@ -162,12 +174,10 @@ it('gives a title that an import does not see, whatever it says', async () => {
 });
 
 describe('notes', () => {
-  it('are joined to their host, lie in their zone, or stand alone', () => {
-    const { text } = drawView(indexTopology(shop), 'failure-domains', {});
-    expect(text).toContain('\n  master-3 -.- note1>"On loan until May"]:::note\n');
-    expect(text).toMatch(/FRA-1\]\n(?: {2}.*\n)+ {2}note2>"etcd over dark fibre"\]:::note\nend/);
-    expect(text).toContain('\nnote3>"Phase 2"]:::note\n');
-  });
+  it.each(['load-balancing', 'traffic', 'etcd', 'failure-domains', 'zones'] as const)(
+    'are not in the view %s',
+    (view) => expect(textOf(shop, view)).toBe(textOf({ ...shop, notes: [] }, view)),
+  );
 
   it('add one shape and nothing else, whatever they say', async () => {
     const on = stacked.hosts[0]?.id ?? '';
@@ -175,7 +185,8 @@ describe('notes', () => {
       .oneof(awkwardText(), fc.constant('$'.repeat(1_000)))
       .map((text) => `a ${text}`);
     await fc.assert(
-      fc.property(texts, fc.constantFrom(...viewIds.slice(0, 4)), async (text, view) => {
+      fc.property(texts, async (text) => {
+        const view = 'cluster';
         const design = { ...stacked, notes: [{ id: 'note', text, on }] };
         const { rest, notes } = extractNoteShapes(await flowchartOf(textOf(design, view)));
         expect(rest).toEqual(await flowchartOf(textOf(stacked, view)));

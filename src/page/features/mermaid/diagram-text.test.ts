@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { printMermaidFlowchart } from '../../../format/print-mermaid.ts';
-import { countBoxes } from './diagram-text.ts';
+import { countBoxes, flowchartDirectionOf } from './diagram-text.ts';
 
 describe('countBoxes', () => {
   it('counts shapes and subgraphs, and nothing else', () => {
     const text = printMermaidFlowchart({
+      title: 'Payments',
       heading: ['subgraph in a remark', 'a["b"]'],
       direction: 'LR',
       statements: [
@@ -31,4 +32,9 @@ describe('countBoxes', () => {
     expect(countBoxes(text)).toBe(6);
     expect(countBoxes(printMermaidFlowchart({ direction: 'LR', statements: [] }))).toBe(0);
   });
+});
+
+it.each(['LR', 'TD'] as const)('finds the direction %s below a title', (direction) => {
+  const text = printMermaidFlowchart({ title: 'flowchart LR', direction, statements: [] });
+  expect(flowchartDirectionOf({ text, shapes: new Map(), notes: [] })).toBe(direction);
 });

@@ -6,12 +6,12 @@ export const maxAutoDrawnBoxes = 100;
 /** Number of visible boxes in a flowchart, including subgraphs. A line has one box, or a master and its member. */
 export function countBoxes(text: string): number {
   return (
-    text.match(/^(?!.*:::gap$) *(?:subgraph )?(?!end$)[\w-]+(?:[[({]|:::|$)| --- [\w-]+\[\(/gm)
+    text.match(/^(?!.*:::gap$) *(?:subgraph )?(?!end$|---$)[\w-]+(?:[[({]|:::|$)| --- [\w-]+\[\(/gm)
       ?.length ?? 0
   );
 }
 
-/** The direction in the first line of a view's text. */
+/** The direction of a view's text. */
 export function flowchartDirectionOf({ text }: Diagram): ViewOptions['direction'] {
-  return text.startsWith('flowchart LR') ? 'LR' : 'TD';
+  return /^flowchart LR$/m.test(text) ? 'LR' : 'TD';
 }

@@ -5,7 +5,11 @@ import { runCli, workInEmptyFolder } from '../../../cli/testing/run-here.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { shownAddresses } from '../../../design/model/schema/views.ts';
 import { writeDocument } from '../../../design/persistence/write-document.ts';
-import { canShowComponents, offeredViews } from '../../../picture/mermaid/short-view.ts';
+import {
+  canShowComponents,
+  offeredPanelViews,
+  viewIdOf,
+} from '../../../picture/mermaid/short-view.ts';
 import { ordinaryDesign } from '../../../testing/generators/ordinary-design.ts';
 import {
   drawMermaidView,
@@ -35,8 +39,11 @@ it('shows and copies the text of Export and of `render`, also with `--design`', 
     fc.property(ordinaryDesign, options, directions, async (design, chosen, direction) => {
       writeFileSync('design.json', writeDocument(design));
       const index = indexTopology(design);
-      for (const view of offeredViews(index)) {
-        const stored = JSON.stringify({ ...chosen, mermaidDirections: { [view]: direction } });
+      for (const view of offeredPanelViews(index)) {
+        const stored = JSON.stringify({
+          ...chosen,
+          mermaidDirections: { [viewIdOf(view)]: direction },
+        });
         const preferences = createPreferencesStore({ read: () => stored, write: () => undefined });
         const workspace = {
           document: createDocumentStore('one', design),
@@ -50,12 +57,12 @@ it('shows and copies the text of Export and of `render`, also with `--design`', 
         expect(mermaidToCopy(workspace, 'design')).toBe(shown);
 
         const command = [
-          `render design.json --view ${view === 'failure-domains' ? 'zones' : view}`,
+          `render design.json --view ${view}`,
           canShowComponents(view) &&
             `--detail ${chosen.mermaidComponents ? 'components' : 'roles'}`,
           addressFlags[chosen.mermaidAddresses],
           !chosen.mermaidTitle && '--no-title',
-          direction && `--direction ${direction}`,
+          direction && view !== 'zones' && `--direction ${direction}`,
         ]
           .filter(Boolean)
           .join(' ');

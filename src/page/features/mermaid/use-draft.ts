@@ -3,8 +3,9 @@ import { useStore } from 'zustand';
 import type { Command } from '../../../design/commands/command.ts';
 import { sanitizeMermaidSource } from '../../../import/mermaid/parse/mermaid-source.ts';
 import { describeTextEdits } from '../../../import/two-way/describe-edits.ts';
+import { type PanelView, viewIdOf } from '../../../picture/mermaid/short-view.ts';
 import { withoutVerdict } from '../../../picture/mermaid/title.ts';
-import type { Diagram, ViewId, ViewOptions } from '../../../picture/mermaid/view.ts';
+import type { Diagram, ViewOptions } from '../../../picture/mermaid/view.ts';
 import type { ParsedFlowchart } from '../../../import/flowchart.ts';
 import { message, type Localized, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
@@ -62,7 +63,7 @@ interface DraftReading {
  * Manages the user's unapplied edits of a view's Mermaid text. Without edits, the text is generated
  * from the design.
  */
-export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
+export function useMermaidDraft(view: PanelView, diagram: Diagram): DraftState {
   const { document, preferences } = useWorkspace();
   const edit = useEdit();
   const { designId, topology } = useDocument(({ designId, topology }) => ({ designId, topology }));
@@ -105,7 +106,7 @@ export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
       const label = message(editedText);
       if (commands.length > 0 && !edit({ type: 'batch', label, commands }).ok) return;
       const { mermaidDirections, set } = preferences.getState();
-      if (direction !== flowchartDirectionOf(diagram)) {
+      if (view !== 'zones' && direction !== flowchartDirectionOf(diagram)) {
         set({ mermaidDirections: { ...mermaidDirections, [view]: direction } });
       }
       storeDraft(undefined);
@@ -125,7 +126,7 @@ function mergeParseResult(
 /** What **Apply** would do to `base`. */
 export async function proposeEdits(
   base: Topology,
-  view: ViewId,
+  view: PanelView,
   draft: MermaidDraft,
 ): Promise<TextProposal | TextMistake> {
   const { drawn } = draft;
@@ -138,13 +139,19 @@ export async function proposeEdits(
   // Gives both flowcharts the same direction, because it is a panel option and must not count as an
   // edit.
   const before = { flowchart: { ...known.flowchart, direction }, shapes: drawn.shapes };
-  const { commands, notes, topology } = reconcileTextEdits(base, view, before, edited.flowchart);
-  // Keeps the `%%{…}%%` spacing directives of the generated text, so that the diagram does not jump
-  // on the first keystroke.
+  const { commands, notes, topology } = reconcileTextEdits(
+    base,
+    viewIdOf(view),
+    before,
+    edited.flowchart,
+  );
+  // Keeps the title and the `%%{…}%%` spacing directives of the generated text, so that the diagram
+  // does not jump on the first keystroke.
+  const title = /^---\n.*\n---$/m.exec(drawn.text) ?? [];
   const spacing = drawn.text.split('\n').filter((line) => line.trimStart().startsWith('%%{'));
   return {
     ok: true,
-    text: [sanitizeMermaidSource(withoutVerdict(text)).text, ...spacing].join('\n'),
+    text: [...title, sanitizeMermaidSource(withoutVerdict(text)).text, ...spacing].join('\n'),
     boxes: vertices.length + subgraphs.length,
     direction: directionOf(direction),
     commands,

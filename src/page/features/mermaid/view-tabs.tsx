@@ -1,24 +1,24 @@
 import type { KeyboardEvent, ReactNode } from 'react';
 import { viewOf } from '../../../picture/mermaid/registry.ts';
-import type { ViewId } from '../../../picture/mermaid/view.ts';
+import type { PanelView } from '../../../picture/mermaid/short-view.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText } from '../../platform/react/workspace.tsx';
 import styles from './mermaid-panel.module.css';
 import { texts } from './texts.ts';
 
 export interface ViewTabsProps {
-  readonly views: readonly ViewId[];
-  readonly view: ViewId;
-  readonly onChoose: (view: ViewId) => void;
+  readonly views: readonly PanelView[];
+  readonly view: PanelView;
+  readonly onChoose: (view: PanelView) => void;
   /** Id of the element that shows the view. */
   readonly panelId: string;
 }
 
 /** Returns a function that gives the name of a view's tab. */
-export function useViewName(): (view: ViewId) => string {
+export function useViewName(): (view: PanelView) => string {
   const t = useTexts(texts);
   const { pick } = useText();
-  return (view) => (view === 'failure-domains' ? t('zones') : pick(viewOf(view).title));
+  return (view) => (view === 'zones' ? t('zones') : pick(viewOf(view).title));
 }
 
 /** The views as tabs. The arrow keys move between them and open them. */
