@@ -105,6 +105,7 @@ function countDeclared(text: string): { boxes: number; vertices: number; edges: 
   const isEdge = (line: string): boolean =>
     / (?:<?-[-.]+>?|-{3,})(?:\|[^|]*\|)? /.test(withoutLabels(line));
   const withoutLabels = (line: string): string => line.replace(/"[^"]*"/g, '');
+  const isPair = (line: string): boolean => / --- [\w-]+\[\(/.test(withoutLabels(line));
   const edges = lines
     .filter(isEdge)
     .map((line) => withoutLabels(line).split(/ [<>.-]+(?:\|[^|]*\|)? /));
@@ -116,12 +117,13 @@ function countDeclared(text: string): { boxes: number; vertices: number; edges: 
         .filter(
           (line) =>
             line !== '' &&
-            !isEdge(line) &&
+            (!isEdge(line) || isPair(line)) &&
             !sequences.includes(line) &&
             !/^(?:flowchart|direction|subgraph|end$|class(?:Def)? |acc(?:Title|Descr):|%%)/.test(
               line,
             ),
         )
+        .flatMap((line) => (isPair(line) ? withoutLabels(line).split(' --- ') : line))
         .map((line) => /^[\w-]+/.exec(line)?.[0]),
     ).size,
     edges: [
@@ -154,7 +156,7 @@ it('Mermaid reads the diagram of any design correctly', async () => {
           edges: db.getEdges().length,
         }).toEqual(countDeclared(text));
         const spacing =
-          /^%%\{init: \{"layout":"dagre",\S+,"flowchart":\{(?:"\w+":\d+,?){2,5}\} \} \}%%$/m;
+          /^%%\{init: \{"layout":"dagre",\S+,"flowchart":\{(?:"subGraphTitleMargin":\{[\w":,]+\},)?(?:"\w+":\d+,?){2,5}\} \} \}%%$/m;
         expect(text.replace(spacing, '')).not.toMatch(/^\s*(?:click|linkStyle|style|%%\{)/m);
         expect(text).not.toMatch(/<(?!br\/>|-)/);
       },

@@ -1,4 +1,4 @@
-import type { Localized } from '../../design/model/message.ts';
+import { localizedTexts } from '../../design/model/message.ts';
 import type { FailureDomain } from '../../design/model/topology.ts';
 import { failureDomainKindNames } from '../../design/model/wording/kind-names.ts';
 import { blankLine } from '../../format/mermaid-label.ts';
@@ -21,14 +21,14 @@ export interface Place {
   readonly layers: readonly (readonly Shape[])[];
 }
 
-const kindAndName: Localized = { en: '{kind} {name}', as: 'frame of a location' };
+const texts = localizedTexts({ title: { en: '{kind} {name}', as: 'frame of a location' } });
 
 /** `FRA-1`, `rack H1` or `Big rack`. Only a frame with an id such as `rack1` gets its kind. */
 export function frameTitleOf(drawing: DiagramWriter, domain: FailureDomain): string {
   const name = drawing.nameOf(domain);
   if (domain.kind === 'zone' || name.toLowerCase().includes(domain.kind)) return name;
   const kind = drawing.translate(failureDomainKindNames[domain.kind]);
-  return drawing.translate(kindAndName, { kind, name });
+  return drawing.translate(texts.title, { kind, name });
 }
 
 /** On a page of 830 px, a drawing of this width in pixels still has text of 12.5 px. */

@@ -65,10 +65,10 @@ describe('view options', () => {
     const address = external.hosts.find(({ name }) => name === 'master-1')?.addresses[0] ?? '';
     expect(address).not.toBe('');
     expect(mermaidLinesOf(external, 'cluster', { detail: 'addresses' })).toContain(
-      `master-1("master-1<br/>api server<br/>controller-manager<br/>scheduler<br/>${address}<br/>in zone-a"):::master`,
+      `master-1("master-1<br/>${address}<br/>in zone-a"):::heading`,
     );
     expect(mermaidLinesOf(external, 'traffic', { detail: 'addresses' })).toContain(
-      `master-1("master-1<br/>${address}"):::master`,
+      `master-1("master-1<br/>API server :6443<br/>${address}"):::master`,
     );
     for (const view of ['load-balancing', 'failure-domains', 'etcd'] as const) {
       const text = mermaidLinesOf(external, view, { detail: 'addresses' }).join('\n');
@@ -79,7 +79,7 @@ describe('view options', () => {
 
   it.each(['cluster', 'load-balancing', 'traffic'] as const)('name the zones in %s', (view) => {
     expect(mermaidLinesOf(external, view, { grouping: 'zone' }).join()).toMatch(
-      /lb-2<br\/>in zone-b.*master-1<br\/>in zone-a/,
+      /lb-2<br\/>in zone-b.*master-1<br\/>(?:API server :6443<br\/>)?in zone-a/,
     );
     expect(mermaidLinesOf(external, view, { grouping: 'host' }).join()).not.toContain('zone-a');
   });

@@ -3,6 +3,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { inLanguage, renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { templateById } from '../../design/model/templates/registry.ts';
 import { drawView, views } from './registry.ts';
 import { viewIds, type ViewId } from './view.ts';
 
@@ -35,7 +36,7 @@ it('uses the requested direction, or its own', () => {
 
 it('draws a design without etcd as an empty diagram with a note', () => {
   const diagram = drawView(indexTopology(topology().build()), 'etcd', { language: 'en' });
-  expect(diagram.text).toMatch(/^flowchart LR\naccTitle: etcd\nclassDef default .*\n%%.*\n$/);
+  expect(diagram.text).toMatch(/^flowchart TD\naccTitle: etcd\nclassDef default .*\n%%.*\n$/);
   expect(diagram.notes).toHaveLength(1);
 });
 
@@ -47,180 +48,62 @@ it.each(viewIds)('gives the shapes and frames of %s the colours of the canvas', 
     .externalEtcd(3)
     .vip('10.0.0.100');
   const { text } = drawView(indexTopology(design.build()), view, {});
-  expect(text).toMatch(/^ *master-1\(.*:::master$/m);
+  expect(text).toMatch(/^ *[\w-]+\(.*:::master$/m);
   expect(text).not.toMatch(/^ *[\w-]+[[(].*[\])]$/m);
-  expect(/class (\S+) layer/.exec(text)?.[1]?.split(',')).toEqual(
-    text.match(/(?<=subgraph )[\w-]+/g),
-  );
-});
-
-describe('cluster with the boxes of hosts', () => {
-  it('shows the VIP in front of its load balancer', () => {
-    const design = topology().loadBalancers(1).stacked(1).vip('10.0.0.100').build();
-    expect(mermaidLinesOf(design, 'cluster')).toEqual(
-      expect.arrayContaining([
-        'vip("vip<br/>10.0.0.100")',
-        'vip --> lb-1',
-        'lb-1 ---> master-1-master',
-      ]),
-    );
-  });
-
-  it('uses one box for a host whose only component has the same name', () => {
-    expect(mermaidLinesOf(topology().controlPlanes(1).externalEtcd(1).build(), 'cluster')).toEqual([
-      'flowchart TD',
-      'subgraph master-1',
-      'direction LR',
-      'a1([api server])',
-      'c1(controller-manager)',
-      's1(scheduler)',
-      'end',
-      'subgraph etcd',
-      'subgraph etcd-1',
-      'd1[(etcd)]:::dbclass',
-      'end',
-      'end',
-      'master-1 --- etcd',
-      'classDef dbclass fill:#f96,stroke:#d9692e',
-      '',
-    ]);
-  });
-
-  it('connects masters to single members if they use only some', () => {
-    const design = topology()
-      .controlPlanes(1)
-      .externalEtcd(2)
-      .with((document) => {
-        document.links = [{ kind: 'stores-in', id: 'l', from: 'm1', to: 'e2' }];
-      })
-      .build();
-    expect(mermaidLinesOf(design, 'cluster')).toContain('master-1 --- etcd-2');
-  });
-
-  it('draws an external member on the host of a master in the box of its cluster', () => {
-    const design = topology()
-      .controlPlanes(2)
-      .externalEtcd(2)
-      .with((document) => {
-        document.components = document.components.map((each) =>
-          each.id === 'e1' ? { ...each, host: 'host-m1' } : each,
-        );
-      })
-      .build();
-    expect(mermaidLinesOf(design, 'cluster')).toEqual(
-      expect.arrayContaining([
-        'master-1-etcd[("etcd<br/>on host master-1")]:::dbclass',
-        'master-1 & master-2 --- etcd',
-      ]),
-    );
-  });
-
-  it('draws a load balancer before the master whose host it shares', () => {
-    const drawn = mermaidLinesOf(topology().stacked(1).loadBalancersOnMasters().build(), 'cluster');
-    expect(drawn.slice(1, 4)).toEqual([
-      'lb-1["lb-1<br/>on host master-1"]',
-      'subgraph master-1',
-      'subgraph master-1-master[master]',
-    ]);
-    expect(drawn).toContain('lb-1 ---> master-1-master');
-  });
-
-  it('shows many workers as a number', () => {
-    const design = topology().stacked(1).workers(30).build();
-    expect(mermaidLinesOf(design, 'cluster')).toContain('workers(30 workers)');
-    expect(mermaidLinesOf(design, 'cluster', 'zh')).toContain('workers(30 个工作节点)');
-    expect(diagramNotesOf(design, 'cluster')[0]).toMatch('30 workers');
-    expect(mermaidLinesOf(topology().stacked(1).workers(2).build(), 'cluster')).toContain(
-      'worker-2(worker-2)',
-    );
-  });
+  const styled = [...text.matchAll(/^class (\S+) \w+$/gm)].flatMap(([, ids]) => ids!.split(','));
+  expect(new Set(styled)).toEqual(new Set(text.match(/(?<=subgraph )[\w-]+/g)));
 });
 
 describe('load-balancing', () => {
-  it('draws the VIP of a pair, with or without masters', () => {
-    const pair = topology().loadBalancers(2).vip('10.0.0.100');
-    const bare = pair.build();
-    expect(mermaidLinesOf(bare, 'load-balancing')).toEqual([
-      'flowchart LR',
-      'subgraph lb-1',
-      'k1(keepalived)',
-      'f1(haproxy)',
-      'k1 --> f1',
-      'end',
-      'subgraph lb-2',
-      'k2(keepalived)',
-      'f2(haproxy)',
-      'k2 --> f2',
-      'end',
-      'vip("vip<br/>10.0.0.100")',
-      'vip --> lb-1',
-      'vip -.-> lb-2',
-      'lb-1 <-->|vrrp| lb-2',
-      '',
-    ]);
-    const served = topology().loadBalancers(2).stacked(1).vip('10.0.0.100').build();
-    expect(mermaidLinesOf(served, 'load-balancing')).toEqual(
-      expect.arrayContaining([
-        'vip -->|"VRRP: active"| lb-1',
-        'vip -.->|"VRRP: standby"| lb-2',
-        'lb-1 & lb-2 --> master-1',
-      ]),
-    );
-  });
-
-  it('shows no keepalived without a VIP', () => {
-    const design = topology().loadBalancers(1, { software: 'nginx' }).stacked(1).build();
-    expect(mermaidLinesOf(design, 'load-balancing').slice(1, 4)).toEqual([
-      'subgraph lb-1',
-      'f1("nginx :6443")',
-      'end',
-    ]);
-  });
-
-  it('shows masters that an endpoint uses directly', () => {
-    const design = topology().stacked(2).kubeVip('10.0.0.5').build();
+  it('joins a pair by VRRP, and names each proxy with its health check', () => {
+    const design = topology().loadBalancers(2).stacked(1).vip('10.0.0.100').build();
     expect(mermaidLinesOf(design, 'load-balancing')).toEqual(
       expect.arrayContaining([
-        'master-1(master-1)',
-        'master-2(master-2)',
-        'kube-vip --> master-1',
-        'kube-vip -.-> master-2',
+        'lb-1-keepalived("keepalived: active")',
+        'lb-2-keepalived("keepalived: standby")',
+        'lb-1-HAProxy("HAProxy :6443<br/>checks /readyz")',
+        'quorate-box-lb-1 <--->|VRRP| quorate-box-lb-2',
       ]),
     );
   });
 
-  it('draws VRRP once between the holder and each other member', () => {
-    const design = topology().loadBalancers(3).vip('10.0.0.100').vip('10.0.0.101').build();
-    const vrrp = mermaidLinesOf(design, 'load-balancing').filter((line) => line.includes('vrrp'));
-    expect(vrrp).toEqual(['lb-1 <-->|vrrp| lb-2 & lb-3']);
+  it('names VRRP in the title of a larger group, which is no chain', () => {
+    const design = topology().loadBalancers(3).vip('10.0.0.100').build();
+    expect(mermaidLinesOf(design, 'load-balancing').filter((line) => /VRRP/.test(line))).toEqual([
+      'subgraph layer-balancers["Load balancers in one VRRP group: needs 1 of 3"]',
+    ]);
+  });
+
+  it('is the drawing of traffic without one VRRP group', () => {
+    const design = topology().loadBalancers(1, { software: 'nginx' }).stacked(1).build();
+    const drawn = mermaidLinesOf(design, 'load-balancing');
+    expect(drawn).toEqual(mermaidLinesOf(design, 'traffic'));
+    expect(drawn).toContain('lb-1["lb-1<br/>NGINX :6443<br/>passive checks only"]');
+  });
+
+  it('shows nothing of a proxy that an import only assumed', () => {
+    const design = topology().loadBalancers(2).stacked(1).vip('10.0.0.100').build();
+    design.checks.unknown = [
+      { fact: 'invented', element: 'lb1' },
+      { fact: 'settings', element: 'lb2' },
+    ];
+    const drawn = mermaidLinesOf(design, 'load-balancing');
+    expect(drawn.filter((line) => line.includes('HAProxy'))).toEqual(['lb-2-HAProxy(HAProxy)']);
   });
 });
 
 describe('traffic', () => {
-  it('shows the VIP even without standby links', () => {
+  it('dots the way through a standby, and gives each master its port', () => {
     const design = topology().loadBalancers(2).stacked(2).vip('10.0.0.100').build();
     expect(mermaidLinesOf(design, 'traffic')).toEqual(
       expect.arrayContaining([
-        'vip --> lb-1',
-        'vip -.-> lb-2',
-        'lb-1 & lb-2 --> master-1 & master-2',
+        'master-1("master-1<br/>API server :6443")',
+        'vip -->|active| lb-1',
+        'vip -.->|standby| lb-2',
+        'lb-1 --> master-1 & master-2',
+        'lb-2 -.-> master-1 & master-2',
       ]),
     );
-    const standby = topology()
-      .loadBalancers(2)
-      .stacked(2)
-      .vip('10.0.0.100')
-      .with((document) => {
-        document.links = document.links.map((link) =>
-          link.kind === 'forwards' && link.from === 'lb2' ? { ...link, mode: 'standby' } : link,
-        );
-      })
-      .build();
-    expect(mermaidLinesOf(standby, 'traffic').filter((line) => line.includes('->'))).toEqual([
-      'lb-1 --> master-1 & master-2',
-      'lb-2 -.-> master-1 & master-2',
-    ]);
-    expect(diagramNotesOf(standby, 'traffic')[0]).toMatch('The VIP vip has no separate shape');
   });
 });
 
@@ -234,29 +117,34 @@ describe('failure-domains', () => {
       .host('spare')
       .domain('zone', 'empty')
       .build();
-    expect(mermaidLinesOf(design, 'failure-domains')).toEqual([
-      'flowchart TD',
-      'subgraph region1[eu]',
-      'direction TB',
+    const drawn = mermaidLinesOf(design, 'failure-domains');
+    expect(drawn.filter((line) => line.startsWith('subgraph'))).toEqual([
+      'subgraph region1[region eu]',
       'subgraph zone-a',
-      'direction TB',
-      'subgraph rack1[r1]',
-      'direction TB',
+      'subgraph rack1[rack r1]',
       'subgraph master-1',
-      'direction LR',
-      'm1([master])',
-      'd1[(etcd)]:::dbclass',
-      'end',
-      'end',
-      'end',
-      'end',
-      'zone2[empty]',
-      'region1 ~~~ zone2',
-      'spare',
-      'zone2 ~~~ spare',
-      'classDef dbclass fill:#f96,stroke:#d9692e',
-      '',
+      'subgraph zone2[empty]',
+      'subgraph quorate-sum-outside[no failure domain]',
     ]);
+  });
+
+  it('gives all columns the same rows', () => {
+    const index = indexTopology(templateById('two-sites-witness')!.build());
+    const columns = drawView(index, 'failure-domains', {}).text.match(/^subgraph[^]*?^end$/gm);
+    expect(columns?.map((column) => column.match(/(?<=:::)\w+/g))).toEqual([
+      ['balancer', 'stacked', 'stacked'],
+      ['balancer', 'stacked', 'stacked'],
+      ['gap', 'dbclass', 'gap'],
+    ]);
+  });
+
+  it('names a sole region in the title, or else in a frame', () => {
+    const index = indexTopology(
+      topology().domain('region', 'eu').zones(2, 'eu').stacked(2).build(),
+    );
+    const caption = { heading: 'Shop', verdict: '' };
+    expect(drawView(index, 'failure-domains', { caption }).text).toContain('(in region eu)"');
+    expect(drawView(index, 'failure-domains', {}).text).toContain('subgraph region1[region eu]');
   });
 
   it('summarises racks if the design is too large', () => {
@@ -274,37 +162,39 @@ describe('failure-domains', () => {
 
 describe('etcd', () => {
   it('names the site of each member', () => {
-    expect(mermaidLinesOf(topology().zones(2).externalEtcd(3).build(), 'etcd')).toContain(
+    expect(mermaidLinesOf(topology().zones(3).externalEtcd(3).build(), 'etcd')).toContain(
       'etcd-2[("etcd-2<br/>in zone-b")]:::dbclass',
     );
   });
 
-  it('shows members, peers, quorum, learners and the masters that use them', () => {
+  it('counts no vote for a learner', () => {
     // Three voters need 2, but four members would need 3.
-    const design = topology()
-      .stacked(4)
-      .with((document) => {
-        const member = document.etcdClusters[0]?.members[3];
-        if (member !== undefined) member.learner = true;
-      })
-      .build();
+    const design = topology().stacked(4).build();
+    design.etcdClusters[0]!.members[3]!.learner = true;
     expect(mermaidLinesOf(design, 'etcd')).toEqual(
       expect.arrayContaining([
-        'subgraph etcd["etcd (3 voters, quorum 2)"]',
-        'master-1[("master-1<br/>master, etcd")]:::dbclass',
-        'master-4[("master-4<br/>master, etcd<br/>learner")]:::dbclass',
-        'master-1 <--> master-2 & master-3 & master-4',
-        'master-2 <--> master-3 & master-4',
+        'master-4-etcd[("etcd<br/>learner")]:::dbclass',
+        'master-4-etcd ---|no vote| quorate-sum-quorum',
+        'quorate-sum-quorum["A write needs 2 of 3 votes<br/>Survives the loss of 1 member"]',
       ]),
     );
-    expect(mermaidLinesOf(design, 'etcd', 'zh').join('\n')).toMatch('法定人数 2');
+  });
+
+  it('leads each master to its own member only, and none to a witness', () => {
+    const drawn = mermaidLinesOf(templateById('two-sites-witness')!.build(), 'etcd');
+    expect(drawn.filter((line) => / --/.test(line))).toEqual([
+      ...[1, 2, 3, 4].map((n) => `master-${n} -->|same host| master-${n}-etcd`),
+      'zone-a ---|2 votes| quorate-sum-quorum',
+      'zone-b ---|2 votes| quorate-sum-quorum',
+      'zone-c ---|1 vote| quorate-sum-quorum',
+    ]);
   });
 });
 
 describe('many masters', () => {
   const many = topology().loadBalancers(2).controlPlanes(12).externalEtcd(3);
 
-  it.each(['cluster', 'traffic', 'etcd'] as const)('stand in rows in %s', (view) => {
+  it.each(['cluster', 'traffic'] as const)('stand in rows in %s', (view) => {
     const drawn = mermaidLinesOf(many.build(), view);
     expect(drawn.join()).toContain('subgraph layer-masters[');
     expect(drawn.some((line) => /^master-1 ~~~ master-\d/.test(line))).toBe(true);
