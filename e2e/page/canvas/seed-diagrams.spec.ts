@@ -40,30 +40,23 @@ test('a keepalived pair, and then its masters', async ({ designer }) => {
   await expect(designer.toast('needs masters and etcd')).toBeVisible();
   await designer.openPanel('mermaid');
   await mermaid.drawn('load-balancing');
-  expect(await copiedLines(designer)).toEqual([
-    'flowchart LR',
-    ...[1, 2].flatMap((n) => [
-      `subgraph lb-${n}`,
-      `k${n}(keepalived):::balancer`,
-      `f${n}(haproxy):::balancer`,
-      `k${n} --> f${n}`,
-      'end',
+  expect(await copiedLines(designer)).toEqual(
+    expect.arrayContaining([
+      'lb-1-keepalived("keepalived: active"):::balancer',
+      'lb-2-keepalived("keepalived: standby"):::balancer',
+      'quorate-box-lb-1 <--->|VRRP| quorate-box-lb-2',
     ]),
-    'api-vip(api-vip):::endpoint',
-    'api-vip --> lb-1',
-    'api-vip -.-> lb-2',
-    'lb-1 <-->|vrrp| lb-2',
-  ]);
+  );
 
   await add(designer, 'control-plane', 3);
-  await mermaid.show('load-balancing');
+  await mermaid.show('traffic');
   await expect(mermaid.tab('failure-domains')).toBeHidden();
   expect(await copiedLines(designer)).toEqual(
     expect.arrayContaining([
-      ...[1, 2, 3].map((n) => `master-${n}(master-${n}):::master`),
-      'api-vip -->|"VRRP: active"| lb-1',
-      'api-vip -.->|"VRRP: standby"| lb-2',
-      'lb-1 & lb-2 --> layer-masters',
+      'api-vip -->|active| lb-1',
+      'api-vip -.->|standby| lb-2',
+      'lb-1 --> master-1 & master-2 & master-3',
+      'lb-2 -.-> master-1 & master-2 & master-3',
     ]),
   );
 });

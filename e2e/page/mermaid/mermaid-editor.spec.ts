@@ -15,9 +15,6 @@ test.beforeEach(async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
   await designer.openPanel('mermaid');
   await designer.mermaid.show('load-balancing');
-  // From the top, the masters need no frame.
-  await designer.mermaid.option('topDown').click();
-  await expect(designer.mermaid.text).toContainText('flowchart TD');
 });
 
 /** Puts the cursor at the end of the line that holds some text. */
@@ -35,7 +32,6 @@ test('typed edits are drawn, previewed, and applied as one step', async ({
 }) => {
   const { mermaid, canvas, page } = designer;
   const before = await designer.topology();
-  await expect.poll(() => mermaid.svg()).toContain('Survives');
   await atEndOf(designer, 'master-3(master-3)');
   for (const _ of '):::master') await page.keyboard.press('ArrowLeft');
   await page.keyboard.type('-new');
@@ -46,9 +42,10 @@ test('typed edits are drawn, previewed, and applied as one step', async ({
   );
   await expect(canvas.root).toContainText('master-9');
   await expect.poll(() => mermaid.svg()).toContain('master-9');
-  expect(await mermaid.svg()).not.toContain('Survives');
+  expect(await mermaid.svg()).toContain('· Load balancing');
   await expect(designer.undoButton()).toBeDisabled();
   expect(await mermaid.copy()).toContain('m9(master-9)');
+  expect(await mermaid.copied()).not.toContain('Survives');
 
   await mermaid.decide('apply');
   await expect(canvas.shape('control-plane', 'master-9')).toBeVisible();
@@ -72,9 +69,11 @@ test('an error is located, and what cannot be applied is reported and runs nothi
 }) => {
   const { mermaid, canvas, page } = designer;
   const shapes = await canvas.shapes('control-plane').count();
+  const lines = (await mermaid.copy()).split('\n');
+  const line = lines.findIndex((each) => each.includes('master-3(master-3)')) + 2;
   await atEndOf(designer, 'master-3(master-3)');
   await page.keyboard.type('\nm1 --> [[[');
-  await expect(mermaid.state).toHaveText(/^Line 19: /);
+  await expect(mermaid.state).toContainText(`Line ${line}: `);
   await expect(mermaid.text.locator('.cm-marker')).toBeVisible();
   expect(await canvas.shapes('control-plane').count()).toBe(shapes);
   await expect(mermaid.picture).toBeVisible();
@@ -125,7 +124,7 @@ test('an exported text that was edited elsewhere shows its changes', async ({
     encodeTopology(design),
     drawn,
   );
-  const edited = text.replace('master-3(master-3)', 'master-3(elsewhere)');
+  const edited = text.replace('("master-3<br/>', '("elsewhere<br/>');
   const open = (content: string) =>
     designer.openFiles({ name: 'page.md', content: `# A\n\n\`\`\`mermaid\n${content}\`\`\`\n` });
   await open(edited);

@@ -2,9 +2,12 @@ import { expect, test } from '@playwright/test';
 import * as fc from 'fast-check';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import { templateById } from '../../../src/design/model/templates/registry.ts';
-import { drawView, views } from '../../../src/picture/mermaid/registry.ts';
-import { guideIds, guidePrefix, titleShapeId } from '../../../src/picture/mermaid/words.ts';
-import { drawViewWithPanelOptions } from '../../../src/picture/mermaid/short-view.ts';
+import { drawView } from '../../../src/picture/mermaid/registry.ts';
+import { guideIds, guidePrefix, verdictShapeId } from '../../../src/picture/mermaid/words.ts';
+import {
+  drawViewWithPanelOptions,
+  offeredPanelViews,
+} from '../../../src/picture/mermaid/short-view.ts';
 import { ordinaryDesign } from '../../../src/testing/generators/ordinary-design.ts';
 import { becomeMermaidSite, measureMermaid } from '../../support/measure-mermaid.ts';
 
@@ -31,11 +34,11 @@ for (const [version, settings] of [
       const index = indexTopology(design);
       const options = {
         language: 'en',
-        caption,
+        caption: at % 4 === 3 ? undefined : caption,
         components: false,
         addresses: at % 3 === 0 ? 'all' : 'api',
       } as const;
-      for (const { id: view } of views.filter(({ hasContent }) => hasContent(index))) {
+      for (const view of offeredPanelViews(index)) {
         const { text, shapes } = drawViewWithPanelOptions(index, view, options);
         const drawn = await measureMermaid(
           page,
@@ -43,9 +46,7 @@ for (const [version, settings] of [
           at % 2 === 0 ? 'default' : 'dark',
         );
         expect(drawn.crossings, text).toEqual([]);
-        // Mermaid 13 puts the members of the view `etcd` side by side.
-        if (version !== '13.0.0' || view !== 'etcd')
-          expect(drawn.width, text).toBeLessThanOrEqual(widest);
+        expect(drawn.width, text).toBeLessThanOrEqual(widest);
         expect(drawn.contrast, text).toBeGreaterThanOrEqual(4.5);
         if (text.includes(guideIds.path)) {
           // Each step of the request path is left of the columns, and level with the first host in its colours.
@@ -67,6 +68,18 @@ for (const [version, settings] of [
             expect(Math.abs(step.y - Math.min(...row.map(({ y }) => y))), text).toBeLessThan(5);
           }
         }
+        if (view === 'failure-domains') {
+          // The outermost locations keep their order, and their titles are level.
+          const titles = design.failureDomains
+            .filter(({ parent }) => parent === undefined)
+            .flatMap(
+              ({ id }) => [...shapes].find(([, { elements }]) => elements[0] === id)?.[0] ?? [],
+            )
+            .map((frame) => drawn.centres[`the title of ${frame}`]!)
+            .slice(0, 3);
+          expect(titles, text).toEqual(titles.toSorted((a, b) => a.x - b.x));
+          for (const { y } of titles) expect(Math.abs(y - titles[0]!.y), text).toBeLessThan(3);
+        }
         if (view !== 'cluster') continue;
         const place = ({ failureDomain }: (typeof design.hosts)[number]): number =>
           design.failureDomains.findIndex(({ id }) => id === failureDomain);
@@ -82,8 +95,8 @@ for (const [version, settings] of [
     }
   });
 
-for (const version of ['9.1.7', '10.9.8', '11.17.2', '12.4.1', '13.0.0']) {
-  test(`Mermaid ${version} draws the title on top, and each layer as a row`, async ({ page }) => {
+for (const version of ['10.9.8', '11.17.2', '12.4.1', '13.0.0']) {
+  test(`Mermaid ${version} draws each layer as a row, and the verdict below`, async ({ page }) => {
     await becomeMermaidSite(page, version);
     for (const template of ['bad-two-zones-2-1', 'external-5-5-3-zones', 'lb-on-masters']) {
       const index = indexTopology(templateById(template)!.build());
@@ -94,8 +107,7 @@ for (const version of ['9.1.7', '10.9.8', '11.17.2', '12.4.1', '13.0.0']) {
         expect(drawn.contrast, text).toBeGreaterThanOrEqual(4.5);
         expect(drawn.width, text).toBeLessThanOrEqual(widest);
         expect(drawn.height, text).toBeLessThanOrEqual(1_000);
-        let above = drawn.centres[titleShapeId]!.y;
-        expect(above).toBeLessThan(drawn.centres['clients']!.y);
+        let above = drawn.centres['clients']!.y;
         for (const layer of [index.loadBalancers, index.controlPlanes, index.etcdMembers]) {
           const heights = [...shapes]
             .filter(([, { elements }]) => layer.some(({ id }) => elements.includes(id)))
@@ -105,10 +117,25 @@ for (const version of ['9.1.7', '10.9.8', '11.17.2', '12.4.1', '13.0.0']) {
           expect(heights[0], text).toBeGreaterThan(above);
           above = heights[0]!;
         }
+        expect(drawn.centres[verdictShapeId]!.y, text).toBeGreaterThan(above);
       }
     }
   });
 }
+
+test('Mermaid 10 draws every view', async ({ page }) => {
+  await becomeMermaidSite(page, '10.9.8');
+  for (const template of ['stacked-3-zones', 'two-sites-witness']) {
+    const index = indexTopology(templateById(template)!.build());
+    for (const view of offeredPanelViews(index)) {
+      const options = { language: 'en', caption, components: false } as const;
+      const { text } = drawViewWithPanelOptions(index, view, options);
+      const drawn = await measureMermaid(page, text, 'dark');
+      expect(drawn.crossings, text).toEqual([]);
+      expect(drawn.contrast, text).toBeGreaterThanOrEqual(4.5);
+    }
+  }
+});
 
 test('the measure finds a line through a box', async ({ page }) => {
   await becomeMermaidSite(page, '11.17.2');

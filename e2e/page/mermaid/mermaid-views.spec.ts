@@ -1,4 +1,4 @@
-import { views } from '../../../src/picture/mermaid/registry.ts';
+import { panelViews } from '../../../src/picture/mermaid/short-view.ts';
 import { expect, test } from '../../support/fixtures.ts';
 
 test.beforeEach(async ({ unopened: designer }) => {
@@ -7,20 +7,23 @@ test.beforeEach(async ({ unopened: designer }) => {
   await designer.mermaid.show('cluster');
 });
 
-test('every view has a picture and a text that follow edits', async ({ unopened: designer }) => {
+test('the arrow keys reach every view, which has a picture and a text that follow edits', async ({
+  unopened: designer,
+}) => {
   test.slow();
   const { mermaid, canvas } = designer;
   const pictures = new Set<string>();
-  for (const { id: view } of views.filter(({ id }) => id !== 'traffic' && id !== 'etcd')) {
-    await mermaid.chooseView(view);
+  for (const view of panelViews) {
+    await expect(mermaid.tab(view)).toBeInViewport({ ratio: 1 });
+    await expect(mermaid.tab(view)).toBeFocused();
     await mermaid.drawn(view);
     const svg = await mermaid.svg();
     expect(svg, view).toContain('<text');
     pictures.add(svg);
     await expect(mermaid.text).toContainText('flowchart');
+    await designer.page.keyboard.press('ArrowRight');
   }
-  expect(pictures.size).toBe(3);
-  await expect(mermaid.tab('traffic').or(mermaid.tab('etcd'))).toBeHidden();
+  expect(pictures.size).toBe(panelViews.length);
 
   await mermaid.chooseView('cluster');
   await canvas.rename(canvas.shape('load-balancer', 'lb-1'), 'edge-proxy');
