@@ -37,8 +37,9 @@ test('typed edits are drawn, previewed, and applied as one step', async ({
   await page.keyboard.type('-new');
   await page.keyboard.press('End');
   await page.keyboard.type('\nm9(master-9)');
+  // The arrow to the masters' frame also connects the new master.
   await expect(mermaid.state).toHaveText(
-    'Your text renames master-3 to master-3-new and adds the master master-9.',
+    'Your text renames master-3 to master-3-new and makes 2 more changes.',
   );
   await expect(canvas.root).toContainText('master-9');
   await expect.poll(() => mermaid.svg()).toContain('master-9');
@@ -72,7 +73,8 @@ test('an error is located, and what cannot be applied is reported and runs nothi
   const lines = (await mermaid.copy()).split('\n');
   const line = lines.findIndex((each) => each.includes('master-3(master-3)')) + 2;
   await atEndOf(designer, 'master-3(master-3)');
-  await page.keyboard.type('\nm1 --> [[[');
+  // In one piece, so that it is one step to undo on a slow computer too.
+  await page.keyboard.insertText('\nm1 --> [[[');
   await expect(mermaid.state).toContainText(`Line ${line}: `);
   await expect(mermaid.text.locator('.cm-marker')).toBeVisible();
   expect(await canvas.shapes('control-plane').count()).toBe(shapes);
@@ -80,7 +82,8 @@ test('an error is located, and what cannot be applied is reported and runs nothi
   await undo(page);
   await expect(mermaid.state).toHaveCount(0);
 
-  await atEndOf(designer, 'master-3(master-3)');
+  // Outside the frames, which would give each shape a role.
+  await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.insertText(
     '\nthing\nclick m1 href "javascript:document.title=1"\nx["<img src=x onerror=document.title=1>"]',
   );

@@ -81,13 +81,11 @@ for (const [version, settings] of [
           for (const { y } of titles) expect(Math.abs(y - titles[0]!.y), text).toBeLessThan(3);
         }
         if (view !== 'cluster') continue;
-        const place = ({ failureDomain }: (typeof design.hosts)[number]): number =>
-          design.failureDomains.findIndex(({ id }) => id === failureDomain);
-        const centres = design.hosts
-          .filter(({ id }) => index.controlPlanes.some(({ host }) => host === id))
-          .toSorted((a, b) => place(a) - place(b))
-          .map(({ id }) => [...shapes].find(([, { elements }]) => elements[0] === id)![0])
-          .map((shape) => drawn.centres[shape]!);
+        // The masters keep the order of the text.
+        const centres = [...text.matchAll(/^ +([\w-]+)\(.*?:::master\b/gm)].map(
+          ([, shape]) => drawn.centres[shape!]!,
+        );
+        expect(centres, text).toHaveLength(index.controlPlanes.length);
         expect(centres, text).toEqual(
           centres.toSorted((a, b) => Math.round(a.y - b.y) || a.x - b.x),
         );

@@ -33,7 +33,7 @@ export function frameTitleOf(drawing: DiagramWriter, domain: FailureDomain): str
 
 /** On a page of 830 px, a drawing of this width in pixels still has text of 12.5 px. */
 const widestDrawing = 1_060;
-const most = { columns: 5, rows: 7, hostsInRow: 6 };
+const most = { columns: 5, rows: 7, hostsInRow: 6, hostsInColumn: 3 };
 
 /**
  * Draws places side by side, with level tops and rows. Mermaid lays out each frame alone and then
@@ -116,7 +116,8 @@ function hostsInRow(columns: readonly Place[]): number {
         cell.reduce((sum, each) => sum + shapeWidth(each), 0),
       ),
     ].reduce((a, b) => Math.max(a, b), labelWidthOf(place.title)) + 30;
-  let length = most.hostsInRow;
+  // Mermaid 13 breaks longer rows in some frames only, so the columns would not be level.
+  let length = columns.length > 1 ? most.hostsInColumn : most.hostsInRow;
   while (
     length > 1 &&
     columns.reduce((sum, each) => sum + widthOf(each, length), 0) > widestDrawing

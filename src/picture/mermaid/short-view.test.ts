@@ -10,7 +10,6 @@ import { awkwardText } from '../../testing/generators/awkward-text.ts';
 import { flowchartOf } from '../../testing/imports/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { devicesIn } from '../../design/model/load-balancing/devices.ts';
-import { drawView } from './registry.ts';
 import {
   drawViewWithPanelOptions,
   defaultViewOf,
