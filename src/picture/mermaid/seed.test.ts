@@ -26,8 +26,8 @@ it.each(['en', 'zh'] as const)(
       const options = { language, detail: 'components' } as const;
       const { text } = drawView(indexTopology(topology), views[at]!, options);
       const read = readFlowchart(await flowchartOf(text), 'again');
-      expect(read.ok, text).toBe(true);
-      expect(outlineOf(read.design.topology), text).toEqual(outlineOf(topology));
+      expect(read.ok).toBe(true);
+      expect(outlineOf(read.design.topology)).toEqual(outlineOf(topology));
     }
   },
 );

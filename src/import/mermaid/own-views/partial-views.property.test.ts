@@ -14,7 +14,7 @@ type Display = typeof display extends fc.Arbitrary<infer Value> ? Value : never;
 async function reimported(design: Topology, view: ViewId, options: Display): Promise<Topology> {
   const { text } = drawView(indexTopology(design), view, options);
   const read = readFlowchart(await flowchartOf(text), 'page');
-  expect(read.ok, text).toBe(true);
+  expect(read.ok).toBe(true);
   return read.design.topology;
 }
 

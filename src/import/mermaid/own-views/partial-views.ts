@@ -42,7 +42,8 @@ function withPlainFrames(flowchart: Flowchart): Flowchart {
   };
   const frames = flowchart.subgraphs
     .filter(({ id }) => !id.startsWith(summaryPrefix))
-    .map(({ parent: _, ...frame }) => {
+    .map((each) => {
+      const { parent: _, ...frame } = each;
       const [word = '', english, chinese] = patterns.kindInTitle.exec(frame.title) ?? [];
       const kind = domainOfId(frame.id);
       const saysKind = kind !== undefined && (english === kind || chinese !== undefined);
