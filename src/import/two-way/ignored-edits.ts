@@ -1,7 +1,6 @@
 import type { Localized } from '../../design/model/message.ts';
 import { sameValue } from '../../design/model/utils/same-value.ts';
 import type { Flowchart } from '../flowchart.ts';
-import { layerPatterns } from '../mermaid/own-views/layers/words.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import type { TextEdits } from './text-edits.ts';
 
@@ -25,10 +24,7 @@ export function noteIgnoredEdits(
   text: Flowchart,
 ): void {
   const drawnLabels = new Set(labelsIn(drawn).map(String));
-  const [, typed] =
-    labelsIn(text).find(
-      (each) => !drawnLabels.has(String(each)) && !layerPatterns.reworded.test(each[1]),
-    ) ?? [];
+  const [, typed] = labelsIn(text).find((each) => !drawnLabels.has(String(each))) ?? [];
   const { guides } = drawn;
   if (guides && !sameValue(guides.margin, text.guides?.margin)) plan.addNote(marginEdited, {});
   const isLayered = !guides && flattened.vertices.some(({ stated }) => stated !== undefined);

@@ -94,14 +94,11 @@ function nameInLabel(
   label: string,
 ): { readonly name: string; readonly suffix: string } {
   const drawn = withMermaidNames(index).components.get(id)?.name ?? stored;
-  // A text from an earlier release can have the stored name also where `withMermaidNames` replaces it.
-  const forms = [drawn, stored].flatMap((name) => {
-    const short = shortHostName(index, name);
-    return [
-      { name, suffix: '' },
-      { name: short, suffix: name.slice(short.length) },
-    ];
-  });
+  const short = shortHostName(index, drawn);
+  const forms = [
+    { name: drawn, suffix: '' },
+    { name: short, suffix: drawn.slice(short.length) },
+  ];
   const isShown = ({ name }: { readonly name: string }): boolean => firstLine(label).includes(name);
   const plain = forms.find(isShown);
   if (plain !== undefined) return plain;
