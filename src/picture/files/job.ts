@@ -43,10 +43,11 @@ export function prepareMermaidExport(
   const { language } = options;
   const titled = { ...options, caption: noTitle ? undefined : captionOf(index, { language }) };
   const { shownText, withShownTexts } = shownDesign(index, options.addresses !== 'none');
-  const viewTitle = inLanguage(viewOf(view).title, language);
+  const title = viewOf(view).titleOf?.(options) ?? viewOf(view).title;
+  const viewTitle = inLanguage(title, language);
   return {
     title: noTitle ? viewTitle : `${shownText(topology.metadata.name)} · ${viewTitle}`,
-    summary: describeDiagram(index, viewOf(view).title, {
+    summary: describeDiagram(index, title, {
       ...options,
       caption: titled.caption && withShownTexts(titled.caption),
     }),
