@@ -6,7 +6,7 @@ import { drawView } from './registry.ts';
 
 function labels(design: Topology): string[] {
   const { text } = drawView(indexTopology(design), 'traffic', {});
-  return [...text.matchAll(/^ *[\w-]+\("?(.*?)(?:<br\/>master)?"?\):::master$/gm)].map(
+  return [...text.matchAll(/^ *[\w-]+\("?(.*?)(?:<br\/>.*)?"?\):::master$/gm)].map(
     ([, label = '']) => label,
   );
 }

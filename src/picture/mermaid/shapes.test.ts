@@ -16,7 +16,6 @@ it('maps a box to its elements: host and component if they share a box', () => {
     names: ['host-m1', 'm1'],
     part: false,
   });
-  expect(external.get('a1')).toEqual({ elements: ['m1'], names: [], part: true });
   expect(external.get('etcd')?.elements).toEqual(['etcd']);
 });
 
@@ -38,5 +37,5 @@ it('uses the ids in the text, even if a name is not a valid id', () => {
 it('maps a shape that only counts to no element', () => {
   const many = shapes(topology().stacked(1).workers(30).build(), 'cluster');
   expect(many.has('workers')).toBe(false);
-  expect(many.has('a1')).toBe(true);
+  expect(many.has('master-1')).toBe(true);
 });

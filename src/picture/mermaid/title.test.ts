@@ -21,7 +21,18 @@ it('keeps the heading of an edited text, but not its verdict', () => {
   );
   expect(text.match(/Survives/g)).toHaveLength(2);
   expect(withoutVerdict(text)).not.toContain('Survives');
-  expect(withoutVerdict(text)).toContain('quorate-title["prod"]');
+  expect(withoutVerdict(text)).toContain('title: "prod · Cluster"');
+});
+
+it('says in the caption what the verdict needs from the network, and names the view', () => {
+  const index = indexTopology(templateById('stacked-3-zones')!.build());
+  const caption = captionOf(index, { language: 'en' });
+  const textOf = (components: boolean) =>
+    drawViewWithPanelOptions(index, 'cluster', { language: 'en', components, caption }).text;
+  expect(textOf(false)).toMatch(/^quorate-verdict\[.*Needs one VLAN/m);
+  expect(textOf(false)).not.toMatch(/region-1|etcd-1/);
+  expect(textOf(false).length).toBeLessThan(2_000);
+  expect(textOf(true)).toMatch(/^title: .* · Components"$[^]*needs 2 of 3/m);
 });
 
 it('does not draw an accepted loss green', () => {

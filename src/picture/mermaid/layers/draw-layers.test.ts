@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { templateById } from '../../../design/model/templates/registry.ts';
 import { topologySchema, type Topology } from '../../../design/model/topology.ts';
 import { designFromPastedHosts } from '../../../testing/edits/pasted-rows.ts';
 import { countCases } from '../../../testing/generators/count-cases.ts';
@@ -38,19 +39,19 @@ it('draws one frame for each layer, and one arrow between neighbours', () => {
         `master-${n}("master-${n}<br/>in zone-${'abc'[n - 1]}"):::master --- master-${n}-etcd[(etcd)]:::dbclass`,
     ),
     'layer-workers --> api',
-    'api -->|one is active| layer-balancers',
-    'layer-balancers -->|all masters| layer-masters',
+    'api -->|held by one of these| layer-balancers',
+    'layer-balancers -->|to any master| layer-masters',
   ]);
 });
 
 it('orders the members by location, so that 2 + 2 + 1 can be seen', () => {
   const text = textOf(topology().zones(3).controlPlanes(3).externalEtcd(5).build());
   expect(text.match(/\w(?="\)\]:::dbclass)/g)?.join('')).toBe('aabbc');
-  expect(text).toContain('etcd: needs 3 of 5');
+  expect(text).toContain('etcd (external): needs 3 of 5');
 });
 
 it.each([
-  ['kube-vip -->|one is active| layer-masters', topology().stacked(3).kubeVip('10.0.0.5')],
+  ['kube-vip -->|held by one of these| layer-masters', topology().stacked(3).kubeVip('10.0.0.5')],
   ['clients -->|directly to master-1| layer-masters', topology().stacked(3).workers(1).nodeProxy()],
   [
     '|"each via its own proxy<br/>(k3s agent)"| layer-masters',
@@ -160,9 +161,49 @@ it('lets no arrow name just one load balancer if their frame needs any one of th
       const label = /-->\|"?(.*?)"?\| layer-balancers$/m.exec(layers)?.[1];
       fc.pre(label !== undefined && /layer-balancers\[.*needs 1 of [2-9]/.test(layers));
       count(layers);
-      expect(label).not.toMatch(/^(?:directly )?to(?: |<br\/>)[^,]*$/);
+      expect(label).not.toMatch(/^(?:directly )?to(?: |<br\/>)(?!any )[^,]*$/);
       expect(zones).not.toContain('directly to');
     }),
     { seed: 1, numRuns: 120 },
   );
+});
+
+it('draws etcd with a witness on the hosts that run it', () => {
+  const index = indexTopology(templateById('two-sites-witness')!.build());
+  for (const detail of ['roles', 'components'] as const) {
+    const { text } = drawView(index, 'cluster', { detail });
+    expect(text).toContain('Masters with etcd and a witness: needs 3 of 5');
+    expect(text).not.toMatch(/external|on master-1/);
+    const onHosts = detail === 'roles' ? / --- .*\[\(etcd\)\]/g : /\[\(etcd\)\].*\n *end/g;
+    expect(text.match(onHosts)).toHaveLength(5);
+  }
+});
+
+it('shows an inner location only if the verdict names it', () => {
+  const placed = (...places: string[]) =>
+    topology()
+      .zones(3)
+      .domain('hypervisor', 'titan', 'zone-a')
+      .domain('hypervisor', 'atlas', 'zone-a')
+      .stacked(3, { in: places })
+      .kubeVip('10.0.0.100')
+      .build();
+  expect(textOf(placed('titan', 'zone-b', 'zone-c'))).not.toContain('titan');
+  expect(textOf(placed('titan'))).toContain('on hypervisor titan');
+});
+
+it('joins a note to its host, and puts the others into one frame', () => {
+  const notes = [
+    { id: 'loan', text: 'On loan', on: 'host-lb1' },
+    { id: 'fibre', text: 'Dark fibre', on: 'zone-a' },
+  ];
+  expect(textOf({ ...withBalancerPair().build(), notes })).toMatch(
+    /lb-1 -\.- note1[^]*\[Notes\][^]*in zone-a:<br\/>Dark fibre/,
+  );
+});
+
+it('says the DNS name of an endpoint once', () => {
+  const design = withBalancerPair().dnsName(['lb1', 'lb2']).build();
+  design.endpoints = [{ ...design.endpoints[1]!, name: design.cluster.endpoint }];
+  expect(textOf(design)).toContain('"api.example.internal (DNS name)<br/>port 6443"');
 });
