@@ -1,5 +1,5 @@
 import { groupBy } from '../../../design/model/utils/group-by.ts';
-import { hostBoxPrefix, kindWords, summaryPrefix } from '../../../picture/mermaid/words.ts';
+import { kindWords, summaryPrefix } from '../../../picture/mermaid/words.ts';
 import type { Flowchart, FlowchartEdge, FlowchartVertex, StatedFacts } from '../../flowchart.ts';
 import { firstLine } from '../shapes/roles.ts';
 import { parseLocationLine } from '../simplify/flowchart-places.ts';
@@ -21,14 +21,31 @@ const patterns = {
 
 /**
  * Reads the labels of the views `load-balancing`, `traffic`, `etcd` and `failure-domains` as stated
- * facts, and removes the frames that only arrange shapes.
+ * facts.
+ * @param earlier the same diagram before an edit, which may have removed what marks it as Quorate's
  */
-export function withFactsOfPartialViews(flowchart: Flowchart): Flowchart {
-  return withEtcdFacts(withProxyFacts(withActiveBackends(withPlainFrames(flowchart))));
+export function withFactsOfPartialViews(edited: Flowchart, earlier: Flowchart): Flowchart {
+  if (earlier.origin === undefined) return edited;
+  const read = (flowchart: Flowchart) =>
+    withEtcdFacts(withProxyFacts(withActiveBackends(flowchart, earlier)), earlier.countsVotes);
+  // A label that was replaced by only a name keeps its other lines, so that the edit is a rename.
+  const labels = new Map(
+    read(earlier).vertices.flatMap(({ id, stated }, at) =>
+      stated ? [[id, earlier.vertices[at]!.label.split('\n')] as const] : [],
+    ),
+  );
+  const vertices = edited.vertices.map((each) => {
+    const [first, ...lines] = labels.get(each.id) ?? [];
+    const isName = !each.label.includes('\n') && ![each.id, first, ''].includes(each.label);
+    return isName && !earlier.processes
+      ? { ...each, label: [each.label, ...lines].join('\n') }
+      : each;
+  });
+  return read({ ...edited, vertices });
 }
 
 /** Dissolves frames that are no locations, and shortens a title such as `rack H1` to the name. */
-function withPlainFrames(flowchart: Flowchart): Flowchart {
+export function withPlainFrames(flowchart: Flowchart): Flowchart {
   const fillers = new Map(
     flowchart.subgraphs.flatMap((each) =>
       each.id.startsWith(summaryPrefix) ? [[each.id, each] as const] : [],
@@ -58,10 +75,10 @@ function withPlainFrames(flowchart: Flowchart): Flowchart {
 }
 
 /** The lines from a standby load balancer are all dotted. Only those that say so lead to a standby. */
-function withActiveBackends(flowchart: Flowchart): Flowchart {
+function withActiveBackends(flowchart: Flowchart, earlier: Flowchart): Flowchart {
   const waits = ({ label = '' }: FlowchartEdge) => patterns.standby.test(label);
-  const incoming = groupBy(flowchart.edges, ({ to }) => to);
-  const idle = new Set([...incoming].flatMap(([id, all]) => (all.every(waits) ? id : [])));
+  const incoming = [flowchart, earlier].flatMap(({ edges }) => [...groupBy(edges, ({ to }) => to)]);
+  const idle = new Set(incoming.flatMap(([id, all]) => (all.every(waits) ? id : [])));
   const edges = flowchart.edges.map((edge): FlowchartEdge => {
     const { label = '', ...plain } = edge;
     // These labels repeat what the style of the line says.
@@ -102,18 +119,10 @@ function proxySettingOf(line: string): StatedFacts['settings'] | undefined {
 
 /** A load balancer has its software, port and health check in its label, or in its host's box. */
 function withProxyFacts(flowchart: Flowchart): Flowchart {
-  const labels = new Map(flowchart.vertices.map(({ id, label }) => [id, label]));
-  const inBoxes = new Map(
-    flowchart.subgraphs
-      .filter(({ id }) => id.startsWith(hostBoxPrefix))
-      .map(({ members: [host, ...processes] }) => [
-        host,
-        processes.flatMap((id) => labels.get(id)?.split('\n') ?? []),
-      ]),
-  );
+  const inBoxes = groupBy(flowchart.processes ?? [], ({ host }) => host);
   const framed = new Set(flowchart.subgraphs.flatMap(({ members }) => members));
   const vertices = flowchart.vertices.map((vertex): FlowchartVertex => {
-    const inBox = inBoxes.get(vertex.id);
+    const inBox = inBoxes.get(vertex.id)?.flatMap(({ label }) => label.split('\n'));
     const isLoose = vertex.shape === 'rect' && !framed.has(vertex.id);
     const lines = inBox ?? (isLoose ? linesBelowName(vertex) : []);
     if (!lines.some((line) => patterns.proxy.test(line))) return vertex;
@@ -129,7 +138,7 @@ function withProxyFacts(flowchart: Flowchart): Flowchart {
 }
 
 /** Reads API servers as masters, and the host, vote and cluster of each etcd member. */
-function withEtcdFacts(flowchart: Flowchart): Flowchart {
+function withEtcdFacts(flowchart: Flowchart, countsVotes = false): Flowchart {
   const labels = new Map(flowchart.vertices.map(({ id, label }) => [id, label]));
   const masters = new Map<string, string>();
   const edges = flowchart.edges.map((edge) => {
@@ -138,7 +147,6 @@ function withEtcdFacts(flowchart: Flowchart): Flowchart {
     masters.set(edge.to, firstLine(labels.get(edge.from) ?? ''));
     return plain;
   });
-  const countsVotes = labels.has(`${summaryPrefix}quorum`);
   const clusterOf = (vertex: FlowchartVertex) =>
     linesBelowName(vertex)
       .find((line) => vertex.shape === 'cylinder' && patterns.cluster.test(line))
