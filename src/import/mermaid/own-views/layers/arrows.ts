@@ -1,3 +1,4 @@
+import type { EtcdCluster } from '../../../../design/model/topology.ts';
 import type { FlowchartEdge, FlowchartVertex } from '../../../flowchart.ts';
 import { firstLine } from '../../shapes/roles.ts';
 import { LayerHosts } from './shapes.ts';
@@ -14,7 +15,7 @@ function hostNameOf({ label, stated }: FlowchartVertex): string {
 /**
  * Expands an arrow from or to a subgraph into the edges that its label describes, such as `all masters`
  * or `lb-2 to cp-2, cp-3 (standby)`. Without such words, each source reaches each target.
- * @param isToCluster whether the arrow ends at the etcd subgraph, which is kept and represents all
+ * @param placement set if the arrow ends at the etcd subgraph, which is kept and represents all
  * members
  * @param onUnknown called with each name that matches no host
  */
@@ -22,10 +23,10 @@ export function expandLayerArrow(
   { label = '', ...arrow }: FlowchartEdge,
   [sources, targets]: readonly [readonly FlowchartVertex[], readonly FlowchartVertex[]],
   hosts: LayerHosts,
-  isToCluster: boolean,
+  placement: EtcdCluster['placement'] | undefined,
   onUnknown: (name: string) => void,
 ): FlowchartEdge[] {
-  const { stacked, external, standby, oneActive, to, each, own } = layerPatterns;
+  const { stacked, external, standby, oneActive, toAny, toOwn, to, each, own } = layerPatterns;
   const shapesNamedIn = (
     shapes: readonly FlowchartVertex[],
     list: string,
@@ -45,20 +46,20 @@ export function expandLayerArrow(
     .replace(external, '')
     .replace(/(?<=,|(?:^| )to)\n/gm, ' ');
   for (const line of routes.split('\n')) {
-    const parts = line
+    const isWhole = [oneActive, toAny, toOwn].some((pattern) => pattern.test(line));
+    const parts = (isWhole ? '' : line)
       .replace(standby, '')
       .split(to)
       .map((part) => part.trim());
     const [from = '', reached = ''] =
       parts.length === 2 ? parts : ['', parts.find((part) => own.test(part))];
+    const isOwn = own.test(reached) || toOwn.test(line);
     // A master needs no link to the stacked member on its host.
-    if (isToCluster && own.test(reached)) continue;
-    const all = own.test(reached) ? targets : shapesNamedIn(targets, reached);
+    if (placement === 'stacked' && isOwn) continue;
+    const all = isOwn ? targets : shapesNamedIn(targets, reached);
     for (const source of shapesNamedIn(sources, from)) {
-      const ends = all.filter(
-        (target) => !own.test(reached) || hostNameOf(target) === hostNameOf(source),
-      );
-      const ids = isToCluster && each.test(reached) ? [arrow.to] : ends.map(({ id }) => id);
+      const ends = all.filter((target) => !isOwn || hostNameOf(target) === hostNameOf(source));
+      const ids = placement && !isOwn && each.test(reached) ? [arrow.to] : ends.map(({ id }) => id);
       for (const [at, id] of ids.entries()) {
         const waits = standby.test(line) || (at > 0 && oneActive.test(line));
         lines.push({ ...arrow, from: source.id, to: id, ...(waits && { stroke: 'dotted' }) });

@@ -162,7 +162,7 @@ export function readLayerShape(
   { frame, kind }: TextLayer,
   hosts: LayerHosts,
 ): StatedVertex {
-  const { on, alsoWorker, learner } = layerPatterns;
+  const { on, alsoWorker, learner, etcdOnly } = layerPatterns;
   const isUnnamed = on.test(vertex.label);
   const lines = vertex.label.split('\n', 30).slice(isUnnamed ? 0 : 1);
   const locationOfLine = (line: string): NamedPlace | undefined => {
@@ -180,8 +180,7 @@ export function readLayerShape(
     (line) =>
       !locationOfLine(line) &&
       !fixedLines.has(line) &&
-      !alsoWorker.test(line) &&
-      !learner.test(line),
+      ![alsoWorker, learner, etcdOnly].some((pattern) => pattern.test(line)),
   );
   const role = kind === 'device' ? 'load-balancer' : kind === 'empty' ? 'worker' : kind;
   const isAlsoWorker = kind !== 'worker' && lines.some((line) => alsoWorker.test(line));
@@ -218,7 +217,8 @@ export function readLayerEndpoint(vertex: FlowchartVertex): StatedVertex | undef
   const found = at > 0 && first.endsWith(')') && parseEndpointKindWords(first.slice(at + 2, -1));
   if (!found || vertex.shape !== 'stadium') return undefined;
   const [kind, own] = found;
-  const last = below.pop() ?? '';
+  // Only the port follows if the name is also the address.
+  const last = (below.pop() ?? '').replace(layerPatterns.port, () => `${first.slice(0, at)}:`);
   const [ending = '', digits] = (ipFamily(last) === undefined && /:(\d{1,5})$/.exec(last)) || [];
   const address = last
     .slice(0, last.length - ending.length)
