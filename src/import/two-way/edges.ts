@@ -181,7 +181,7 @@ function planNewEdge(
 ): void {
   const from = linkableIdsOf(plan.index, a);
   const to = linkableIdsOf(plan.index, b);
-  if (a?.part === true || b?.part === true || from.length === 0 || to.length === 0) {
+  if (from.length === 0 || to.length === 0) {
     plan.addNote(texts.unknownEnd, names);
     return;
   }

@@ -2,6 +2,7 @@ import type { Localized } from '../../design/model/message.ts';
 import { sameValue } from '../../design/model/utils/same-value.ts';
 import type { Flowchart } from '../flowchart.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
+import { firstLine } from '../mermaid/shapes/roles.ts';
 import type { TextEdits } from './text-edits.ts';
 
 const marginEdited: Localized = {
@@ -10,6 +11,10 @@ const marginEdited: Localized = {
 
 const followsDesign: Localized = {
   en: '“{label}” changes nothing, because these words follow from the design. Edit the shape with the host’s name, or use “Hosts”.',
+};
+
+const processMoved: Localized = {
+  en: '{process} is part of {host}, and cannot be moved or deleted separately.',
 };
 
 /**
@@ -27,6 +32,11 @@ export function noteIgnoredEdits(
   const [, typed] = labelsIn(text).find((each) => !drawnLabels.has(String(each))) ?? [];
   const { guides } = drawn;
   if (guides && !sameValue(guides.margin, text.guides?.margin)) plan.addNote(marginEdited, {});
+  for (const { id, label, host } of drawn.processes ?? []) {
+    const owner = text.vertices.find((each) => each.id === host);
+    if (owner && text.processes?.every((each) => each.id !== id || each.host !== host))
+      plan.noteIfUnchanged(processMoved, { process: oneLine(label), host: firstLine(owner.label) });
+  }
   const isLayered = !guides && flattened.vertices.some(({ stated }) => stated !== undefined);
   if (isLayered && typed !== undefined && plan.notes.length === 0)
     plan.noteIfUnchanged(followsDesign, { label: oneLine(typed) });
@@ -36,9 +46,10 @@ function labelsIn({
   vertices,
   edges,
   subgraphs,
+  processes = [],
 }: Flowchart): (readonly [id: string, label: string])[] {
   return [
-    ...vertices.map(({ id, label }) => [id, label] as const),
+    ...[...vertices, ...processes].map(({ id, label }) => [id, label] as const),
     ...edges.flatMap(({ to, label }) => (label === undefined ? [] : [[to, label] as const])),
     ...subgraphs.map(({ id, title }) => [id, title] as const),
   ];

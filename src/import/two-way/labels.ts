@@ -3,11 +3,7 @@ import { hasAddress } from '../../design/model/schema/endpoint-traits.ts';
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { nodeAddress, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, type Localized, type MessageData } from '../../design/model/message.ts';
-import {
-  elementCollections,
-  loadBalancerSoftware,
-  type TopologyElement,
-} from '../../design/model/topology.ts';
+import { elementCollections } from '../../design/model/topology.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import { firstLine } from '../mermaid/shapes/roles.ts';
 import { withMermaidNames, withoutMisleadingNames } from '../../design/graph/host-names.ts';
@@ -27,7 +23,7 @@ const texts = localizedTexts({
 });
 
 /**
- * Applies a changed label to the design: a name, an address, or the software of a load balancer.
+ * Applies a changed label to the design: a name or an address.
  * @param relabelled elements whose own shape also has a new label, which takes priority
  */
 export function planLabelEdit(
@@ -40,11 +36,8 @@ export function planLabelEdit(
   const { index } = plan;
   const element = index.elements.get(meaning?.elements[0] ?? '');
   const refuse = (text: Localized, data: MessageData): void => plan.addNote(text, data);
-  if (meaning === undefined || element === undefined || meaning.part) {
-    if (!planProxySoftwareEdit(plan, element, is))
-      refuse(texts.notAName, { label: oneLine(was.label) });
-    return;
-  }
+  if (meaning === undefined || element === undefined)
+    return refuse(texts.notAName, { label: oneLine(was.label) });
   if (is.label.trim() === '') return refuse(texts.noName, { shape: is.id });
   // Refuses a label that equals the ID, which Mermaid gives a shape that appears only in an edge.
   const isBare = is.label === is.id && was.label !== was.id;
@@ -196,21 +189,6 @@ function editableAddressOf(
     }
   }
   return undefined;
-}
-
-function planProxySoftwareEdit(
-  plan: TextEdits,
-  element: TopologyElement | undefined,
-  is: TextShape,
-): boolean {
-  // The label can end with the port, as in `haproxy :6443`.
-  const [word] = is.label.trim().toLowerCase().split(' :');
-  const software = loadBalancerSoftware.find((each) => each === word);
-  if (element === undefined || software === undefined) return false;
-  if (plan.index.components.get(element.id)?.kind !== 'load-balancer') return false;
-  const patch = { software };
-  plan.run({ type: 'update-element', collection: 'components', id: element.id, patch }, is.label);
-  return true;
 }
 
 /** Whether an id belongs to an element that still exists. */

@@ -25,6 +25,7 @@ const withJumpHost = {
   ...design,
   hosts: [...design.hosts, { ...design.hosts[0]!, id: 'jump', name: 'jump', addresses: [] }],
 };
+const withZoneNote = { ...design, notes: [{ id: 'loan', text: 'On loan', on: 'zone-a' }] };
 const bank = topology()
   .zones(3)
   .controlPlanes(3)
@@ -46,7 +47,7 @@ const fourth = 'cp-4("cp-4<br/>10.0.0.44<br/>in zone-c")';
 
 it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
   ['a new name', design, '"master-1<', '"alpha<', ':::master --- alpha-etcd[('],
-  ['a name replaced everywhere', design, /master-1/g, 'alpha', /"alpha<[^]*"alpha:<br\/>On loan/],
+  ['a name replaced everywhere', design, /master-1/g, 'alpha', /"alpha<[^]*alpha -\.- note1/],
   [
     'several names replaced at once',
     design,
@@ -76,7 +77,7 @@ it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
     design,
     /:::dbclass\n/,
     `$&${fourth}\n`,
-    /needs 3 of 4[^]*10.0.0.44<br\/>in zone-c[^]*\|all masters/,
+    /needs 3 of 4[^]*10.0.0.44<br\/>in zone-c[^]*\|to any master/,
   ],
   [
     'a new master and its member',
@@ -90,7 +91,7 @@ it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
     design,
     /:::balancer\n(?=end)/,
     '$&edge\n',
-    /keepalived: needs 1 of 3[^]*one is active/,
+    /keepalived: needs 1 of 3[^]*held by one of these/,
   ],
   ['a renamed host without a role', withJumpHost, /(?<=")jump/, 'gate', /Other hosts[^]*"gate</],
   ['the replaced ID of such a host', withJumpHost, /jump/g, 'gate', /Other hosts[^]*"gate</],
@@ -110,7 +111,7 @@ it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
   [
     'fewer targets',
     design,
-    '|all masters|',
+    '|to any master|',
     '|"lb-1 to all masters<br/>lb-2 to master-2"|',
     'lb-2 to master-2"',
   ],
@@ -122,14 +123,21 @@ it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
     'zone-b<br/>also a worker',
   ],
   ['a learner', design, /(?<=master-3.*)\(etcd\)/, '("etcd<br/>learner")', 'etcd: needs 2 of 2'],
-  ['another owner of a note', design, 'master-1:', 'in zone-b:', 'in zone-b:<br/>On loan'],
+  ['another owner of a note', design, 'master-1 -.-', 'master-2 -.-', 'master-2 -.- note1'],
+  [
+    'another owner of a note in the frame of notes',
+    withZoneNote,
+    'in zone-a:',
+    'in zone-b:',
+    'in zone-b:<br/>On loan',
+  ],
   ['a deleted note', design, /.*On loan.*/, '', /^(?![^]*On loan)/],
   [
     'a new member',
     bank,
     /:::dbclass\n/,
     '$&kv[("kv<br/>in zone-a")]\n',
-    /needs 3 of 4[^]*external: all members/,
+    /\(external\): needs 3 of 4[^]*uses all etcd members/,
   ],
   ['a moved appliance', bank, 'f5-2<br/>in zone-b', 'f5-2<br/>in zone-c', 'f5-2<br/>in zone-c'],
   [
@@ -177,12 +185,8 @@ it.each([
   expect({ commands, notes }).toEqual({ commands: [], notes: [expect.stringContaining(reason)] });
 });
 
-it('does not switch external etcd to stacked by the label of an arrow', async () => {
-  const { commands, notes } = await editClusterText(
-    bank,
-    'external: all members',
-    'stacked: local member',
-  );
+it('does not switch external etcd to stacked by the title of its frame', async () => {
+  const { commands, notes } = await editClusterText(bank, '(external)', '(stacked)');
   expect({ commands, notes }).toEqual({
     commands: [],
     notes: [expect.stringContaining('cannot switch')],
@@ -190,7 +194,7 @@ it('does not switch external etcd to stacked by the label of an arrow', async ()
 });
 
 it('names a host on an arrow that the text does not have', async () => {
-  const { notes } = await editClusterText(design, '|all masters|', '|"to master-1, mastr-2"|');
+  const { notes } = await editClusterText(design, '|to any master|', '|"to master-1, mastr-2"|');
   expect(notes).toEqual([expect.stringContaining('“mastr-2”')]);
 });
 

@@ -1,9 +1,11 @@
+import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { shortHostName } from '../../design/layout/short-names.ts';
 import { deviceIdOf } from '../../design/model/load-balancing/devices.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { FailureDomain, Host } from '../../design/model/topology.ts';
 import { isSameName } from '../../picture/drawn/names.ts';
+import { sharedLocations } from '../../picture/mermaid/locations.ts';
 import type { NamedPlace } from '../flowchart.ts';
 import type { NamedPlaces } from '../mermaid/simplify/flowchart-places.ts';
 import type { KnownShapes } from './text-edits.ts';
@@ -12,18 +14,27 @@ const texts = localizedTexts({
   unknown: '{shape} was not moved, because the design has no “{place}”.',
 });
 
+/** The locations around all hosts that no label names, the innermost first. An edit stays inside them. */
+export function hiddenLocationsOf(index: TopologyIndex, places: NamedPlaces): FailureDomain[] {
+  const named = new Set([...places.values()].flat().map(({ name }) => name));
+  const shared = [...sharedLocations(index)];
+  return shared.slice(shared.findLastIndex(({ name }) => named.has(name.trim())) + 1);
+}
+
 /**
  * Moves the elements whose labels now name another place, such as `in zone-b` for `in zone-a`.
  * @param needsNoPlace whether a shape is left alone if its label no longer names a place
+ * @param around where a host is whose label names no location
  */
 export function planLocationLabelEdits(
   { plan, before, shapes, oldShapes }: KnownShapes,
   old: NamedPlaces,
   edited: NamedPlaces,
   needsNoPlace: (shape: string) => boolean,
+  around: FailureDomain | undefined,
 ): void {
   for (const shape of new Set([...before.keys(), ...edited.keys()])) {
-    const [was = [], is = []] = [old.get(before.get(shape) ?? ''), edited.get(shape)];
+    const [was = [], is = []] = [old.get(before.get(shape) ?? shape), edited.get(shape)];
     if (JSON.stringify(was) === JSON.stringify(is)) continue;
     const { index } = plan;
     const { elements = [] } = shapes.get(shape) ?? oldShapes.get(shape) ?? {};
@@ -37,7 +48,14 @@ export function planLocationLabelEdits(
     } else if (last === undefined && needsNoPlace(shape)) {
       continue;
     } else if (host !== undefined && !isHost) {
-      plan.run({ type: 'move-host', host, failureDomain: to?.id ?? null }, shape);
+      // A host keeps the inner locations that its label leaves out, also if the outer one is renamed.
+      const { hosts } = withDeviceCards(index);
+      const chain = domainChain(
+        index,
+        elements.flatMap((id) => hosts.get(id) ?? [])[0]?.failureDomain,
+      );
+      if (is.length >= was.length && chain.some((each) => each === to)) continue;
+      plan.run({ type: 'move-host', host, failureDomain: (to ?? around)?.id ?? null }, shape);
     } else if (component !== undefined && index.components.get(component)?.host !== to?.id) {
       const target = to === undefined ? {} : isHost ? { host: to.id } : { failureDomain: to.id };
       plan.run({ type: 'move-component', component, target }, shape);

@@ -7,11 +7,8 @@ import { elementExists } from './labels.ts';
 import type { TextEdits } from './text-edits.ts';
 
 const texts = localizedTexts({
-  part: '{shape} is part of the shape around it and cannot be moved out.',
   nowhere: '{shape} was not moved, because it cannot be in {place}.',
   canvas: 'the canvas',
-  partGone:
-    '{shape} is part of {owner} and cannot be deleted separately. Delete {owner} to remove both.',
   summary: '“{shape}” only counts or groups elements on the canvas. Change them there.',
   clusterStays: '{shape} was not deleted, because its members are still in the diagram.',
 });
@@ -70,15 +67,6 @@ function planMove(
     plan.addNote(texts.summary, { shape: label });
     return;
   }
-  if (meaning.part) {
-    const owner = index.elements.get(meaning.elements[0] ?? '');
-    const stays = shape.parent === undefined ? undefined : shapes.get(shape.parent);
-    // Adds no note if the process is still inside its component or host: the user only added or
-    // removed a box around it.
-    if (owner === undefined || isShapeOrHostOf(plan, owner.id, stays)) return;
-    plan.addNote(texts.part, { shape: label });
-    return;
-  }
   const around = shape.parent === undefined ? undefined : shapes.get(shape.parent);
   const findInParent = (test: (id: string) => boolean): string | undefined =>
     around?.elements.find(test);
@@ -108,12 +96,6 @@ function planMove(
   } else {
     plan.addNote(texts.nowhere, { shape: label, place: parentLabelOf(edited, shape) });
   }
-}
-
-/** Whether a shape represents an element or its host. */
-function isShapeOrHostOf(plan: TextEdits, id: string, shape: ShapeMeaning | undefined): boolean {
-  const host = plan.index.components.get(id)?.host;
-  return shape?.elements.some((each) => each === id || each === host) ?? false;
 }
 
 function parentLabelOf(edited: Chart, shape: TextShape): string {
@@ -147,36 +129,17 @@ export function moveToEtcdCluster(
 /**
  * Removes the elements of deleted shapes in one step, after everything that stays has moved out.
  */
-export function planShapeRemovals({ plan, comparison, old, oldShapes, edited }: PlaceEdit): void {
+export function planShapeRemovals({ plan, comparison, old, oldShapes }: PlaceEdit): void {
   const ids = new Set<string>();
-  const partsOf = new Set(
-    [...edited.shapes.keys()].flatMap((id) => {
-      const meaning = oldShapes.get(comparison.before.get(id) ?? '');
-      return meaning?.part === true ? meaning.elements : [];
-    }),
-  );
-  const kept = new Set(comparison.before.values());
   for (const shape of comparison.removed) {
     const meaning = oldShapes.get(shape.id);
     const label = oneLine(shape.label);
+    // A frame with a space in its ID was never in the text. It was inferred from its members.
+    if (shape.id.includes(' ')) continue;
     if (meaning === undefined) plan.addNote(texts.summary, { shape: label });
-    else if (!meaning.part && !meaning.elements.some((id) => partsOf.has(id))) {
-      if (areEtcdMembersDeleted(plan, meaning, comparison, oldShapes))
-        for (const id of meaning.elements) ids.add(id);
-      else plan.addNote(texts.clusterStays, { shape: label });
-    }
-  }
-  for (const shape of comparison.removed) {
-    const meaning = oldShapes.get(shape.id);
-    const [owner = ''] = meaning?.elements ?? [];
-    const component = plan.index.components.get(owner);
-    if (meaning?.part !== true || component === undefined) continue;
-    if (ids.has(owner) || ids.has(component.host)) continue;
-    // Reports a deleted process only if its enclosing box still exists.
-    const outer = shape.parent === undefined || kept.has(shape.parent);
-    if (outer && edited.shapes.size > 0) {
-      plan.addNote(texts.partGone, { shape: oneLine(shape.label), owner: component.name });
-    }
+    else if (areEtcdMembersDeleted(plan, meaning, comparison, oldShapes))
+      for (const id of meaning.elements) ids.add(id);
+    else plan.addNote(texts.clusterStays, { shape: label });
   }
   const present = [...ids].filter((id) => elementExists(plan, id));
   const names = present.length === 1 ? (present[0] ?? '') : String(present.length);

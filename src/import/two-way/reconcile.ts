@@ -13,6 +13,7 @@ import { indexFlowchart, compareCharts, type TextShape } from './comparison.ts';
 import { planWorkerCountEdit } from './counts.ts';
 import { planApplianceEdits } from './device-edits.ts';
 import { planEdgeEdits } from './edges.ts';
+import { withGuestRenames } from './guest-renames.ts';
 import { noteIgnoredEdits } from './ignored-edits.ts';
 import { planLabelEdit } from './labels.ts';
 import {
@@ -23,7 +24,7 @@ import {
 } from './layer-edits.ts';
 import { planNewShapes } from './new-shapes.ts';
 import { planNoteEdits } from './note-edits.ts';
-import { planLocationLabelEdits } from './place-edits.ts';
+import { hiddenLocationsOf, planLocationLabelEdits } from './place-edits.ts';
 import { planSubgraphMoves, planShapeRemovals } from './places.ts';
 import { TextEdits } from './text-edits.ts';
 import { sameValue } from '../../design/model/utils/same-value.ts';
@@ -54,9 +55,10 @@ export function reconcileTextEdits(
   base: Topology,
   view: ViewId,
   known: KnownText,
-  text: Flowchart,
+  typed: Flowchart,
 ): Reconciled {
   const plan = new TextEdits(base);
+  const text = withGuestRenames(plan, known.flowchart, typed);
   const { rest: oldPlain, remarks: oldRemarks } = flattenLayers(known.flowchart);
   const { remarks } = flattenLayers(text, known.flowchart);
   const editedPlain = withoutRefusedEdits(plan, known.flowchart, text);
@@ -77,9 +79,10 @@ export function reconcileTextEdits(
   const furtherRoles = (shape: TextShape) => furtherRolesOf(asVertex(shape), text, known.flowchart);
   const omittedRole = (shape: TextShape) => omittedRoleOf(asVertex(shape), text);
   const newShapes = { furtherRoles, omittedRole, plan, view, edited, added, shapes, made };
-  planNewLocations(plan, oldPlain, editedPlain);
+  const hidden = hiddenLocationsOf(plan.index, editedParts.places);
+  planNewLocations(plan, oldPlain, editedPlain, hidden);
   planNewShapes(newShapes);
-  planNewLayerShapes(newShapes);
+  planNewLayerShapes(newShapes, view === 'cluster' ? hidden[0] : undefined);
   planSubgraphMoves(places);
   const changed = planLabelAndSettingEdits(plan, old, edited, comparison.before, shapes);
   const meanings = { plan, before: comparison.before, shapes, oldShapes: known.shapes };
@@ -97,6 +100,7 @@ export function reconcileTextEdits(
     oldParts.places,
     editedParts.places,
     (id) => isInFrame(id) || isRenamed(id),
+    hidden[0],
   );
   planShapeRemovals(places);
   planEdgeEdits({ ...meanings, old, edited, made });

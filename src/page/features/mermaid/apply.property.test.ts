@@ -2,12 +2,11 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import type { Command } from '../../../design/commands/command.ts';
-import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { domainChain, indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage, verbatim } from '../../../design/model/message.ts';
 import { withDesignNotes } from '../../../design/model/notes.ts';
-import { shownAddresses } from '../../../design/model/schema/views.ts';
+import { shownAddresses, viewIds } from '../../../design/model/schema/views.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { offeredViews } from '../../../picture/mermaid/short-view.ts';
 import { shownDesign } from '../../../picture/shown-design.ts';
 import { ordinaryDesign } from '../../../testing/generators/ordinary-design.ts';
 import { drawMermaidView, mermaidTextOf } from '../../platform/drawing/mermaid-panel-state.ts';
@@ -52,8 +51,7 @@ const panels = fc
   })
   .map(({ design, pick, language, ...options }) => {
     const index = indexTopology(design);
-    const views = offeredViews(index);
-    const view = views[pick % views.length]!;
+    const view = viewIds[pick % viewIds.length]!;
     const drawn = drawMermaidView(index, view, language, { ...options, mermaidDirections: {} });
     const hosts = [...index.controlPlanes, ...index.loadBalancers];
     const host = index.hosts.get(hosts[(pick >> 2) % hosts.length]!.host)!;
@@ -93,6 +91,62 @@ it('renames a host in its label or everywhere, and keeps its domain and all else
       const renamed = JSON.stringify(after).replaceAll(`"athos${domain}"`, `"${host.name}"`);
       expect(after.hosts.find(({ id }) => id === host.id)?.name).toBe(`athos${domain}`);
       expect(JSON.parse(renamed)).toEqual(design);
+    }),
+    runs,
+  ));
+
+it('renames a host at its first mention, which can be on its load balancer', () =>
+  fc.assert(
+    fc.property(panels, async ({ design, text, host, shown, apply }) => {
+      const inLabel = String.raw`(?<=^ *[\w-]+[[(]+"?(?:.*<br/>)?(?:on host |on |位于主机 ?|运行于 ?))${shown}\b`;
+      const edited = text.replace(new RegExp(inLabel, 'm'), 'athos');
+      fc.pre(edited !== text);
+      const { after, notes } = await apply(edited);
+      const renamed = JSON.stringify(after).replaceAll(`"athos${domain}"`, `"${host.name}"`);
+      expect(after.hosts.find(({ id }) => id === host.id)?.name).toBe(`athos${domain}`);
+      expect([JSON.parse(renamed), notes]).toEqual([design, []]);
+    }),
+    { ...runs, numRuns: 20 },
+  ));
+
+it('changes only the address of an endpoint, or the software of a load balancer', () =>
+  fc.assert(
+    fc.property(panels, fc.boolean(), async ({ design, view, text, apply }, isAddress) => {
+      const [from, to] = isAddress ? ['10.0.0.100', '10.0.0.99'] : ['HAProxy', 'NGINX'];
+      const edited = text.replaceAll(from, to);
+      // Zones says that only its hosts and locations can be edited.
+      fc.pre(edited !== text && view !== 'failure-domains');
+      const { after } = await apply(edited);
+      const expected = JSON.stringify(design).replaceAll(
+        `"${from.toLowerCase()}"`,
+        `"${to.toLowerCase()}"`,
+      );
+      expect(after).toEqual(JSON.parse(expected));
+    }),
+    runs,
+  ));
+
+it('keeps the locations that the text hides if a zone is renamed, or a host gets a new one', () =>
+  fc.assert(
+    fc.property(panels, fc.boolean(), async ({ design, view, text, host, shown, apply }, isNew) => {
+      const chainIn = (each: Topology) => {
+        const index = indexTopology(each);
+        return domainChain(index, index.hosts.get(host.id)!.failureDomain);
+      };
+      const zone = chainIn(design).find(({ kind }) => kind === 'zone');
+      fc.pre(view === 'cluster' && zone !== undefined);
+      const name = String.raw`\b${zone.name}\b`;
+      const where = isNew
+        ? new RegExp(String.raw`(?<="${shown}<.*)${name}`)
+        : new RegExp(name, 'g');
+      const edited = text.replace(where, 'oslo');
+      fc.pre(edited !== text);
+      const { after } = await apply(edited);
+      const outer = (each: Topology) => chainIn(each).filter(({ kind }) => kind === 'region');
+      expect(chainIn(after).map((each) => each.name)).toContain('oslo');
+      expect(outer(after)).toEqual(outer(design));
+      const others = ({ hosts }: Topology) => hosts.filter(({ id }) => !isNew || id !== host.id);
+      expect(others(after)).toEqual(others(design));
     }),
     runs,
   ));
