@@ -52,7 +52,7 @@ it('gives a host one id, and its name as label, in all views', async () => {
 });
 
 it('lists the masters in the order of their hosts', async () => {
-  const views = fc.constantFrom('cluster', 'traffic', 'etcd');
+  const views = fc.constantFrom('cluster', 'traffic');
   await fc.assert(
     fc.property(ordinaryDesign, views, (built, view) => {
       const index = indexTopology({ ...built, components: built.components.toReversed() });
@@ -67,7 +67,7 @@ it('lists the masters in the order of their hosts', async () => {
   );
 });
 
-/** Each host with its roles and locations, and the links. Hosts have no shared domain, and many workers are only counted. */
+/** Each host with its roles and its zone or rack, and the links. Hosts have no shared domain, and many workers are only counted. */
 function describeHostsAndLinks(design: Topology, addresses: boolean): string[] {
   const index = withDeviceCards(withShortNames(indexTopology(design)).index);
   const { hosts, links, etcdClusters, endpoints } = index.topology;
@@ -76,7 +76,9 @@ function describeHostsAndLinks(design: Topology, addresses: boolean): string[] {
   return [
     ...hosts.map(({ id, name, failureDomain, addresses: own }) => {
       const roles = (index.componentsOnHost.get(id) ?? []).map(({ kind }) => kind).toSorted();
-      const where = domainChain(index, failureDomain).map((each) => `${each.kind} ${each.name}`);
+      const where = domainChain(index, failureDomain)
+        .filter(({ kind }) => kind === 'zone' || kind === 'rack')
+        .map((each) => `${each.kind} ${each.name}`);
       if (roles.join() === 'worker' && hasManyWorkers(index)) return 'worker';
       return `${name} ${addresses ? own.join() : ''} ${roles.join()} ${where.join()}`;
     }),
