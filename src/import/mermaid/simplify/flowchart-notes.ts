@@ -1,6 +1,7 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { deviceIdOf } from '../../../design/model/load-balancing/devices.ts';
 import { diagramClasses } from '../../../picture/mermaid/classes.ts';
+import { notesFrameId } from '../../../picture/mermaid/words.ts';
 import {
   withoutVertices,
   type Flowchart,
@@ -26,7 +27,8 @@ export function extractNoteShapes(flowchart: Flowchart): {
   readonly rest: Flowchart;
   readonly notes: readonly DrawnNote[];
 } {
-  const { vertices, edges, subgraphs } = flowchart;
+  const { vertices, edges } = flowchart;
+  const subgraphs = flowchart.subgraphs.filter(({ id }) => !id.startsWith(notesFrameId));
   const shapes = vertices.filter(isNoteShape);
   const ids = new Set(shapes.map(({ id }) => id));
   const owners = new Map<string, string>();
@@ -36,7 +38,7 @@ export function extractNoteShapes(flowchart: Flowchart): {
     if (!ids.has(from)) owners.set(to, from);
   }
   return {
-    rest: withoutVertices(flowchart, ids),
+    rest: withoutVertices({ ...flowchart, subgraphs }, ids),
     notes: shapes.map(({ id, label, stated }) => ({
       id,
       text: label,
