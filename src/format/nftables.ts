@@ -3,7 +3,7 @@ import {
   formatDecimal,
   joinFileLines,
   requireMatch,
-  plainText,
+  configText,
   truncateUtf8,
 } from './text.ts';
 
@@ -68,7 +68,7 @@ const COMMENT_BYTES = 128;
  * single ones, and a final backslash gets a dot. The result has at most the kernel's 128 bytes.
  */
 export function nftComment(text: string): string {
-  const plain = truncateUtf8(plainText(text).replaceAll('"', "'"), COMMENT_BYTES - 1);
+  const plain = truncateUtf8(configText(text).replaceAll('"', "'"), COMMENT_BYTES - 1);
   return `"${plain.endsWith('\\') ? `${plain}.` : plain}"`;
 }
 

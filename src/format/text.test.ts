@@ -13,9 +13,11 @@ import {
 } from './text.ts';
 
 describe('plainText', () => {
-  it('joins lines, shows invisible characters and keeps every script', () => {
+  it('joins lines, shows control characters and keeps every script', () => {
     expect(plainText(' a\r\n\tb\u2028c ')).toBe('a b c');
-    expect(plainText('x\u202ey\u0000z\ud800')).toBe('x\ufffdy\ufffdz\ufffd');
+    expect(plainText('x\u202ey\u0000z\ud800')).toBe('xy\ufffdz\ufffd');
+    expect(plainText('\u200e Ubuntu\u200b 24.04\ufeff')).toBe('Ubuntu 24.04');
+    expect(plainText('می\u200cخواهم')).toBe('می\u200cخواهم');
     expect(plainText('主控 é 👩‍💻 עברית')).toBe('主控 é 👩‍💻 עברית');
   });
 

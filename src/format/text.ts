@@ -39,10 +39,14 @@ export function isPrintable(text: string): boolean {
   return !UNPRINTABLE.test(text);
 }
 
+/** Direction marks and characters without width, which copied text often has. */
+const INVISIBLE_MARK =
+  /[\u061c\u180e\u200b\u200e\u200f\u202a-\u202e\u2060-\u2064\u2066-\u206f\ufeff]/u;
+
 /**
- * Converts free text to one harmless line: line breaks and tabs become spaces, other invisible
- * characters become U+FFFD, and both ends are trimmed. The result is printable (see {@link
- * isPrintable}).
+ * Converts free text to one harmless line for a reader: line breaks and tabs become spaces, invisible
+ * marks are dropped, other unprintable characters become U+FFFD, and both ends are trimmed. The
+ * result is printable (see {@link isPrintable}).
  */
 export function plainText(text: string): string {
   return plainTextUntrimmed(text).trim();
@@ -50,7 +54,17 @@ export function plainText(text: string): string {
 
 /** Like {@link plainText} for a part of a line, whose blanks at both ends stay. */
 export function plainTextUntrimmed(text: string): string {
-  return text.replace(BREAKS, ' ').replace(UNPRINTABLE_ALL, '\ufffd');
+  return text
+    .replace(BREAKS, ' ')
+    .replace(UNPRINTABLE_ALL, (found) => (INVISIBLE_MARK.test(found) ? '' : '\ufffd'));
+}
+
+/**
+ * Like {@link plainText} for a config, where invisible marks also become U+FFFD. Installed hosts have
+ * these bytes, and other ones would count as a change of the cluster.
+ */
+export function configText(text: string): string {
+  return text.replace(BREAKS, ' ').replace(UNPRINTABLE_ALL, '\ufffd').trim();
 }
 
 /**
@@ -125,7 +139,7 @@ export function commentLines(text: string, prefix: string): string[] {
     if (body !== '') lines.push(`${prefix} ${body.endsWith('\\') ? `${body}.` : body}`);
     [line, width] = ['', 0];
   };
-  const plain = plainText(text);
+  const plain = configText(text);
   // Most comments fit into one line, and need no splitting.
   for (const word of plain.length <= COMMENT_WIDTH ? [plain] : plain.split(' ')) {
     const length = /[^ -~]/.test(word) ? [...word].length : word.length;

@@ -5,7 +5,7 @@ import { ansibleSshVariables } from '../inventories/kubespray.ts';
 import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { Host } from '../../design/model/topology.ts';
 import { labelOfLocation } from '../../design/site/location-labels.ts';
-import { plainText } from '../../format/text.ts';
+import { configText } from '../../format/text.ts';
 
 const hostMapping = (hosts: readonly SiteHost[], variablesOf: (at: SiteHost) => YamlValue) =>
   new YamlMapping(hosts.map((at) => ({ key: at.name, value: variablesOf(at) })));
@@ -20,7 +20,7 @@ const ansibleGroup = (hosts: readonly SiteHost[]): YamlValue | undefined =>
 function locationVariables(index: TopologyIndex, host: Host): Record<string, string> {
   const variables: Record<string, string> = {};
   for (const { id, kind, name } of domainChain(index, host.failureDomain))
-    variables[kind] ??= labelOfLocation(index, id) ?? plainText(name).replaceAll(/[{}]/g, '');
+    variables[kind] ??= labelOfLocation(index, id) ?? configText(name).replaceAll(/[{}]/g, '');
   return variables;
 }
 

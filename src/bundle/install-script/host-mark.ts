@@ -1,14 +1,14 @@
 import type { Cluster } from '../../design/model/topology.ts';
 import type { Site, SiteHost } from '../../design/site/site.ts';
 import { defineFunction, shellComments } from '../../format/shell.ts';
-import { plainText } from '../../format/text.ts';
+import { configText } from '../../format/text.ts';
 
 /** The marker file on a host that names its cluster. `runner/ask-host.sh` reads it. */
 export const markFile = '/etc/quorate/cluster';
 
 /** The cluster name in `markFile`. The operator must type it to confirm a destructive action. */
 export function markerClusterName({ clusterName }: Cluster): string {
-  return plainText(clusterName).trim() || 'kubernetes';
+  return configText(clusterName).trim() || 'kubernetes';
 }
 
 /** The masters' addresses for `markFile`, which distinguish clusters with the same name. */
