@@ -18,7 +18,7 @@ export interface ExportInput {
 }
 
 export type SlidesExport =
-  | { readonly ok: true; readonly zip: Uint8Array<ArrayBuffer> }
+  | { readonly ok: true; readonly zip: Uint8Array<ArrayBuffer>; readonly notes: readonly Message[] }
   | { readonly ok: false; readonly message: Message };
 
 /** File names of the pictures. They are numbered, so that they sort in the order of the slides. */
@@ -48,6 +48,7 @@ export async function exportSlides(
   const names = slideFileNames(slides, format, language);
   const design = designTitle(index, language);
   const files: Record<string, Uint8Array> = {};
+  let notes: readonly Message[] = [];
   for (const [at, told] of slides.entries()) {
     onPicture(at + 1);
     const place = { number: at + 1, of: slides.length, design };
@@ -57,9 +58,11 @@ export async function exportSlides(
     else {
       const made = await svgToPng(picture, pictureColours[theme].ground);
       if (!made.ok) return made;
+      if (notes.length === 0) notes = made.notes;
       files[name] = new Uint8Array(await made.png.arrayBuffer());
     }
   }
   // Stores PNG files without compression, because they are compressed already.
-  return { ok: true, zip: new Uint8Array(zipSync(files, { level: format === 'png' ? 0 : 6 })) };
+  const zip = new Uint8Array(zipSync(files, { level: format === 'png' ? 0 : 6 }));
+  return { ok: true, zip, notes };
 }

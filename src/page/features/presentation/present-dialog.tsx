@@ -186,6 +186,7 @@ function useSlideExport(slides: readonly Slide[]): Exporting {
         const name = await downloadName(index.topology, language);
         saveFile(`${name}-presentation-${format}.zip`, result.zip, 'application/zip');
         announce(t('exported', { count: told.length }));
+        for (const note of result.notes) notify('warning', note);
       } else notify('error', result.message);
     } catch (error) {
       notify('error', message(failed, { error: String(error) }));

@@ -9,7 +9,7 @@ export const browserPainter: Painter = {
   async png(svg, ground, scale) {
     const made = await svgToPng(svg, ground, scale);
     if (!made.ok) throw new PictureError(made.message);
-    return { bytes: new Uint8Array(await made.png.arrayBuffer()), notes: [] };
+    return { bytes: new Uint8Array(await made.png.arrayBuffer()), notes: made.notes };
   },
   async fonts() {
     const [regular, bold] = await Promise.all([loadFont(regularFont), loadFont(boldFont)]);

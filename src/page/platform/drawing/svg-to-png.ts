@@ -1,8 +1,13 @@
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import {
+  charactersToCheck,
+  isMissingGlyph,
+  missingGlyphNotes,
+} from '../../../picture/files/missing-glyphs.ts';
 import { fittingScale, svgSize, type PictureSize } from '../../../picture/files/picture-size.ts';
 
 export type PngResult =
-  | { readonly ok: true; readonly png: Blob }
+  | { readonly ok: true; readonly png: Blob; readonly notes: readonly Message[] }
   | { readonly ok: false; readonly message: Message };
 
 const texts = localizedTexts({
@@ -35,12 +40,33 @@ export async function svgToPng(svg: string, background: string, scale = 2): Prom
     context.fillRect(0, 0, canvas.width, canvas.height);
     context.drawImage(image, 0, 0, canvas.width, canvas.height);
     const png = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'));
-    return png === null ? failed : { ok: true, png };
+    if (png === null) return failed;
+    return { ok: true, png, notes: missingGlyphNotes(undrawableCharacters(svg)) };
   } catch {
     return failed;
   } finally {
     URL.revokeObjectURL(url);
   }
+}
+
+/**
+ * The characters that the browser draws like a code point that no font has. It misses them in a
+ * browser that writes the code into each box, as Firefox does.
+ */
+function undrawableCharacters(svg: string): string[] {
+  const characters = charactersToCheck(svg);
+  if (characters.length === 0) return [];
+  const side = 32;
+  const context = new OffscreenCanvas(side, side).getContext('2d', { willReadFrequently: true });
+  if (context === null) return [];
+  context.font = '20px sans-serif';
+  const pixelsOf = (character: string): Uint8ClampedArray => {
+    context.clearRect(0, 0, side, side);
+    context.fillText(character, 4, 24);
+    return context.getImageData(0, 0, side, side).data;
+  };
+  const box = pixelsOf('\u{b0000}');
+  return characters.filter((character) => isMissingGlyph(pixelsOf(character), box));
 }
 
 /** Sets width and height on the root element. Firefox draws nothing on a canvas without them. */

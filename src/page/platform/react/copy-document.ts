@@ -17,7 +17,9 @@ export async function copyDocument(
   try {
     await writeHtmlToClipboard(
       import('../export/formatted-design.ts').then(({ formattedDesign }) =>
-        formattedDesign(topology, language, preferences.getState().includeDesign),
+        formattedDesign(topology, language, preferences.getState().includeDesign, (note) =>
+          notify('warning', note),
+        ),
       ),
     );
     notify('ok', message(texts.copied));
