@@ -15,7 +15,8 @@ const diagramWord =
 export function looksLikeMermaid(text: string, name: string): boolean {
   if (/\.(?:mmd|mermaid|md|markdown)$/i.test(name)) return true;
   const start = text.slice(0, 200_000);
-  if (/^\s*[{[]/.test(start) || /^apiVersion:/m.test(start)) return false;
+  // JSON, unless it is a shortcode of Hugo.
+  if (/^\s*(?!\{\{[<%])[{[]/.test(start) || /^apiVersion:/m.test(start)) return false;
   return diagramWord.test(sanitizeMermaidSource(start).text) || mermaidBlocks(start).length > 0;
 }
 
