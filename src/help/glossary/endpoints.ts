@@ -126,7 +126,7 @@ export const endpointTerms: readonly WrittenTerm[] = [
     id: 'stores-in',
     name: 'Link: stores in',
     question: 'What does a “stores in” link mean?',
-    what: 'The API server of this master stores its data in that etcd cluster or member. In Mermaid, “external: all members” means that etcd is external, and each API server can use every member.',
+    what: 'The API server of this master stores its data in that etcd cluster or member.',
     matters:
       'A master that can use all members keeps working when one fails. A stacked master uses only the member on its own host.',
     lost: 'A master that cannot reach an etcd member runs, but is unusable.',
