@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import {
   commentLines,
+  configText,
   formatDecimal,
   isPrintable,
   plainText,
@@ -73,7 +74,7 @@ describe('commentLines', () => {
         // ends a line.
         const squeeze = (part: string): string => part.replace(/[\\.\s]/gu, '');
         const body = lines.map((line) => squeeze(line.slice(6))).join('');
-        expect(body).toBe(squeeze(plainText(text)));
+        expect(body).toBe(squeeze(configText(text)));
       }),
     );
   });

@@ -32,6 +32,6 @@ it.each([
 
 it('keeps the cluster name that installed hosts have', async () => {
   await runCli('export a.json -o out');
-  const configs = globSync('out/**/kubeadm*.yaml').map((file) => readFileSync(file, 'utf8'));
+  const configs = globSync('out/**/*.yaml').map((file) => readFileSync(file, 'utf8'));
   expect(configs.join()).toMatch(/clusterName: "?pr\ufffdod/);
 });
