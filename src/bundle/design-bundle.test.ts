@@ -56,7 +56,7 @@ describe('buildDesignBundle', () => {
         /^README|^docs\/(?!verdict|picture)/.test(path)
           ? [
               content.replaceAll(
-                /topology \w+|^ *(?:accDescr|quorate-title|classDef (?:amber|red)).*|^The design in .*\n\nWith these files .*?running: /gm,
+                /topology \w+|^ *(?:accDescr|quorate-verdict|classDef (?:amber|red)).*|^The design in .*\n\nWith these files .*?running: /gm,
                 '',
               ),
             ]

@@ -25,7 +25,7 @@ it.each(['markdown', 'html', 'asciidoc', 'hugo'] as const)('has the whole page a
 
 it('draws the design in Markdown with Mermaid, which GitHub shows', () => {
   expect(printSummaryPage('markdown')).toMatch(
-    /^```mermaid\nflowchart TD\n[^`]*master-1[^`]*\n```$/m,
+    /^```mermaid\n(?:---\ntitle: .*\n---\n)?flowchart TD\n[^`]*master-1[^`]*\n```$/m,
   );
 });
 

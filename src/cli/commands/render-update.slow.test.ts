@@ -55,7 +55,7 @@ describe('quorate render --update', () => {
     });
     const after = readFileSync(at('README.md'), 'utf8');
     expect(after).toMatch(
-      /-->\n\n```mermaid\nflowchart LR\n[^]*```\n\n<!-- \/quorate -->\nAfter\.\n$/,
+      /-->\n\n```mermaid\n---\ntitle: .*\n---\nflowchart LR\n[^]*```\n\n<!-- \/quorate -->\nAfter\.\n$/,
     );
     expect(await quorate('render', '--check', at('README.md'))).toMatchObject({
       status: 0,

@@ -31,7 +31,7 @@ describe('quorate render', () => {
         designFileText('a.json', design),
       );
       const { out } = await quorate('render', file);
-      expect(out).toMatch(/^flowchart TD\n/);
+      expect(out).toMatch(/^---\ntitle: .*\n---\nflowchart TD\n/);
       expect(out).not.toContain('quorate1:');
     }
   });
@@ -49,7 +49,7 @@ describe('quorate render', () => {
     const file = at('ha.topology.json');
     const drawn = async (...args: string[]): Promise<string> =>
       (await quorate('render', file, ...args)).out;
-    expect(await drawn('--direction', 'LR')).toMatch(/^flowchart LR\n/);
+    expect(await drawn('--direction', 'LR')).toMatch(/^flowchart LR\n/m);
     expect(await drawn('--detail', 'roles')).not.toContain('scheduler');
     expect(await drawn('--group', 'zone')).toContain('in zone-a');
     expect(await drawn('--addresses')).toContain('master-1<br/>10.0.0.13');
@@ -58,8 +58,8 @@ describe('quorate render', () => {
         /^(?![^]*10\.0\.0\.)[^]*(?:master-1|all masters)/,
       );
     }
-    expect(await drawn()).toContain('quorate-title[');
-    expect(await drawn('--no-title')).not.toMatch(/quorate-title|Survives|Fails/);
+    expect(await drawn()).toContain('quorate-verdict[');
+    expect(await drawn('--no-title')).not.toMatch(/^title:|quorate-verdict|Survives|Fails/m);
     expect(await drawn('--no-colours')).not.toContain('#f96');
     expect(await drawn('--format', 'hugo')).toMatch(/^```mermaid\n[^`]*```\n$/);
   });
