@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import mermaid from 'mermaid-11';
 import { expect, it } from 'vitest';
 import { AWKWARD_PIECES, awkwardText } from '../testing/generators/awkward-text.ts';
-import { mermaidDb } from '../testing/imports/mermaid-graph.ts';
+import { mermaidDb } from '../testing/imports/mermaid-db.ts';
 import {
   mermaidIds,
   printMermaidFlowchart,

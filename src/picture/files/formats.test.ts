@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { describe, expect, it } from 'vitest';
 import { hostileDesign, stubRenderJob } from '../../testing/outputs/doc-job.ts';
-import { mermaidDb } from '../../testing/imports/mermaid-graph.ts';
+import { mermaidDb } from '../../testing/imports/mermaid-db.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';

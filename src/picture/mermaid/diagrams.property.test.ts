@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { awkwardText } from '../../testing/generators/awkward-text.ts';
-import { mermaidDb } from '../../testing/imports/mermaid-graph.ts';
+import { mermaidDb } from '../../testing/imports/mermaid-db.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import {

@@ -5,8 +5,9 @@ import type { Command } from '../../../design/commands/command.ts';
 import { domainChain, indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage, verbatim } from '../../../design/model/message.ts';
 import { withDesignNotes } from '../../../design/model/notes.ts';
-import { shownAddresses, viewIds } from '../../../design/model/schema/views.ts';
+import { shownAddresses } from '../../../design/model/schema/views.ts';
 import type { Topology } from '../../../design/model/topology.ts';
+import { offeredPanelViews } from '../../../picture/mermaid/short-view.ts';
 import { shownDesign } from '../../../picture/shown-design.ts';
 import { ordinaryDesign } from '../../../testing/generators/ordinary-design.ts';
 import { drawMermaidView, mermaidTextOf } from '../../platform/drawing/mermaid-panel-state.ts';
@@ -51,7 +52,8 @@ const panels = fc
   })
   .map(({ design, pick, language, ...options }) => {
     const index = indexTopology(design);
-    const view = viewIds[pick % viewIds.length]!;
+    const offered = offeredPanelViews(index);
+    const view = offered[pick % offered.length]!;
     const drawn = drawMermaidView(index, view, language, { ...options, mermaidDirections: {} });
     const hosts = [...index.controlPlanes, ...index.loadBalancers];
     const host = index.hosts.get(hosts[(pick >> 2) % hosts.length]!.host)!;
@@ -115,7 +117,7 @@ it('changes only the address of an endpoint, or the software of a load balancer'
       const [from, to] = isAddress ? ['10.0.0.100', '10.0.0.99'] : ['HAProxy', 'NGINX'];
       const edited = text.replaceAll(from, to);
       // Zones says that only its hosts and locations can be edited.
-      fc.pre(edited !== text && view !== 'failure-domains');
+      fc.pre(edited !== text && view !== 'zones');
       const { after } = await apply(edited);
       const expected = JSON.stringify(design).replaceAll(
         `"${from.toLowerCase()}"`,
