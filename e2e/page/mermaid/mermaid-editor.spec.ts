@@ -1,11 +1,7 @@
 import type { Page } from '@playwright/test';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import { encodeTopology } from '../../../src/design/persistence/encoded-topology.ts';
-import {
-  appendDesignComment,
-  carriedDrawingOf,
-} from '../../../src/picture/mermaid/design-comment.ts';
-import { viewOf, drawView } from '../../../src/picture/mermaid/registry.ts';
+import { loadDesignComment, loadViews } from '../../support/mermaid-views.ts';
 import { viewOptions } from '../../../src/picture/mermaid/view-options.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy } from '../../support/labels.ts';
@@ -120,6 +116,8 @@ test('an exported text that was edited elsewhere shows its changes', async ({
   const { canvas, changes } = designer;
   const design = await designer.topology();
   const index = indexTopology(design);
+  const { drawView, viewOf } = await loadViews();
+  const { appendDesignComment, carriedDrawingOf } = await loadDesignComment();
   const options = viewOptions(index, viewOf('traffic'), {});
   const drawn = carriedDrawingOf(index, 'traffic', options);
   const { text } = appendDesignComment(

@@ -2,12 +2,8 @@ import { expect, test } from '@playwright/test';
 import * as fc from 'fast-check';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import { templateById } from '../../../src/design/model/templates/registry.ts';
-import { drawView } from '../../../src/picture/mermaid/registry.ts';
 import { guideIds, guidePrefix, verdictShapeId } from '../../../src/picture/mermaid/words.ts';
-import {
-  drawViewWithPanelOptions,
-  offeredPanelViews,
-} from '../../../src/picture/mermaid/short-view.ts';
+import { loadPanelViews, loadViews } from '../../support/mermaid-views.ts';
 import { ordinaryDesign } from '../../../src/testing/generators/ordinary-design.ts';
 import { becomeMermaidSite, measureMermaid } from '../../support/measure-mermaid.ts';
 
@@ -27,6 +23,7 @@ for (const [version, settings] of [
   test(`Mermaid ${version} draws the views without lines through boxes, in order and readable`, async ({
     page,
   }) => {
+    const { drawViewWithPanelOptions, offeredPanelViews } = await loadPanelViews();
     await becomeMermaidSite(page, version);
     for (const [at, design] of (
       await fc.sample(ordinaryDesign, { seed: 1, numRuns: 16 })
@@ -95,6 +92,7 @@ for (const [version, settings] of [
 
 for (const version of ['10.9.8', '11.17.2', '12.4.1', '13.0.0']) {
   test(`Mermaid ${version} draws each layer as a row, and the verdict below`, async ({ page }) => {
+    const { drawView } = await loadViews();
     await becomeMermaidSite(page, version);
     for (const template of ['bad-two-zones-2-1', 'external-5-5-3-zones', 'lb-on-masters']) {
       const index = indexTopology(templateById(template)!.build());
@@ -122,6 +120,7 @@ for (const version of ['10.9.8', '11.17.2', '12.4.1', '13.0.0']) {
 }
 
 test('Mermaid 10 draws every view', async ({ page }) => {
+  const { drawViewWithPanelOptions, offeredPanelViews } = await loadPanelViews();
   await becomeMermaidSite(page, '10.9.8');
   for (const template of ['stacked-3-zones', 'two-sites-witness']) {
     const index = indexTopology(templateById(template)!.build());

@@ -1,5 +1,8 @@
-import { panelViews } from '../../../src/picture/mermaid/short-view.ts';
+import type { PanelView } from '../../../src/picture/mermaid/short-view.ts';
+import { tabNames } from '../../support/pages/mermaid.ts';
 import { expect, test } from '../../support/fixtures.ts';
+
+const panelViews = Object.keys(tabNames) as PanelView[];
 
 test.beforeEach(async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
