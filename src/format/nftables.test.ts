@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { nftComment, printNftables, type NftRule } from './nftables.ts';
-import { isPrintable, plainText, UnprintableError, utf8Length } from './text.ts';
+import { isPrintable, configText, UnprintableError, utf8Length } from './text.ts';
 
 function printTableWithRule(rule: NftRule, comment = 'x'): string {
   return printNftables({
@@ -76,7 +76,7 @@ describe('printNftables', () => {
         expect(quoted).toMatch(/^"[^"\n]*(?<!\\)"$/u);
         expect(utf8Length(quoted)).toBeLessThanOrEqual(130);
         expect(isPrintable(quoted)).toBe(true);
-        const plain = plainText(comment).replaceAll('"', "'");
+        const plain = configText(comment).replaceAll('"', "'");
         expect(`"${plain}`.startsWith(quoted.replace(/\\?\.?"$/u, ''))).toBe(true);
         expect(utf8Length(quoted)).toBeGreaterThan(Math.min(utf8Length(plain) + 1, 125));
         const lines = printTableWithRule({ words: ['accept'], comment }, comment)

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { promqlString, escapeRe2, escapeGoTemplate } from './prometheus.ts';
-import { plainText } from './text.ts';
+import { configText } from './text.ts';
 
 /**
  * Reads Go's text/template as far as the printer uses it: text, and actions that print a string.
@@ -17,7 +17,7 @@ describe('text in alert rules', () => {
   it('renders unchanged, whatever it contains', async () => {
     await fc.assert(
       fc.property(awkwardText(), (text) => {
-        expect(renderGoTemplate(escapeGoTemplate(text))).toBe(plainText(text));
+        expect(renderGoTemplate(escapeGoTemplate(text))).toBe(configText(text));
         expect(escapeGoTemplate(text).endsWith('{')).toBe(false);
       }),
     );

@@ -10,21 +10,21 @@ import { summaryPrefix } from './words.ts';
 import { cardVertex } from './zones/cells.ts';
 import { chainsDown, wrappedRow } from './zones/table.ts';
 
-export type Shape = MermaidVertex | MermaidSubgraph;
+export type FrameContent = MermaidVertex | MermaidSubgraph;
 
 /** A frame with the locations and hosts directly in it. */
-export interface Place {
+export interface LocationFrame {
   readonly id: string;
   readonly title: string;
-  readonly inner: readonly Place[];
+  readonly inner: readonly LocationFrame[];
   /** The hosts of each layer. Every place has the same layers. */
-  readonly layers: readonly (readonly Shape[])[];
+  readonly layers: readonly (readonly FrameContent[])[];
 }
 
 const texts = localizedTexts({ title: { en: '{kind} {name}', as: 'frame of a location' } });
 
 /** `FRA-1`, `rack H1` or `Big rack`. Only a frame with an id such as `rack1` gets its kind. */
-export function frameTitleOf(drawing: DiagramWriter, domain: FailureDomain): string {
+export function locationFrameTitle(drawing: DiagramWriter, domain: FailureDomain): string {
   const name = drawing.nameOf(domain);
   if (domain.kind === 'zone' || name.toLowerCase().includes(domain.kind)) return name;
   const kind = drawing.translate(failureDomainKindNames[domain.kind]);
@@ -40,16 +40,20 @@ const most = { columns: 5, rows: 7, hostsInRow: 6, hostsInColumn: 3 };
  * centres it, so all columns are filled up to the same structure with invisible shapes and frames.
  * @returns the outermost frames, and the chains of ids that keep their contents in order
  */
-export function arrangePlaces(drawing: DiagramWriter, places: readonly Place[]) {
+export function arrangePlaces(drawing: DiagramWriter, places: readonly LocationFrame[]) {
   const chains: string[][] = [];
   const gapId = () => drawing.newId(`${summaryPrefix}gap`);
   const gap = () => cardVertex(gapId(), blankLine, 'gap');
   // The height of a host's box cannot be matched, so such columns are not filled up.
   const isTable = drawing.options.detail === 'roles';
 
-  const frames = (columns: readonly (Place | undefined)[], length: number, depth: number) => {
+  const frames = (
+    columns: readonly (LocationFrame | undefined)[],
+    length: number,
+    depth: number,
+  ) => {
     const count = Math.max(...columns.map((each) => each?.inner.length ?? 0));
-    const inner = Array.from({ length: count }, (_, at): Shape[][] =>
+    const inner = Array.from({ length: count }, (_, at): FrameContent[][] =>
       frames(
         columns.map((each) => each?.inner[at]),
         length,
@@ -82,7 +86,11 @@ export function arrangePlaces(drawing: DiagramWriter, places: readonly Place[]) 
 }
 
 /** One cell for each column in each row. With `byLayer`, each layer begins a new row. */
-function hostRows(columns: readonly (Place | undefined)[], length: number, byLayer: boolean) {
+function hostRows(
+  columns: readonly (LocationFrame | undefined)[],
+  length: number,
+  byLayer: boolean,
+) {
   const layers = byLayer
     ? (columns[0]?.layers ?? []).map((_, at) => columns.map((each) => each?.layers[at] ?? []))
     : [columns.map((each) => each?.layers.flat() ?? [])];
@@ -90,8 +98,13 @@ function hostRows(columns: readonly (Place | undefined)[], length: number, byLay
 }
 
 /** The shapes of a cell, or a gap, with as many lines as the tallest label in their row. */
-function filledCell(row: readonly (readonly Shape[])[], at: number, gap: () => Shape): Shape[] {
-  const linesOf = (each: Shape) => (each.kind === 'vertex' ? (each.label ?? '').split('\n') : []);
+function filledCell(
+  row: readonly (readonly FrameContent[])[],
+  at: number,
+  gap: () => FrameContent,
+): FrameContent[] {
+  const linesOf = (each: FrameContent) =>
+    each.kind === 'vertex' ? (each.label ?? '').split('\n') : [];
   const length = Math.max(1, ...row.flat().map((each) => linesOf(each).length));
   return (row[at]?.length ? row[at] : [gap()]).map((each) =>
     each.kind === 'vertex'
@@ -104,12 +117,12 @@ function filledCell(row: readonly (readonly Shape[])[], at: number, gap: () => S
 }
 
 /** One host in each row if that gives a short table. Otherwise as many as fit on a page. */
-function hostsInRow(columns: readonly Place[]): number {
+function hostsInRow(columns: readonly LocationFrame[]): number {
   const isFlat = columns.every(({ inner }) => inner.length === 0);
   if (isFlat && columns.length > 1 && hostRows(columns, 1, true).length <= most.rows) return 1;
-  const shapeWidth = (each: Shape) =>
+  const shapeWidth = (each: FrameContent) =>
     each.kind === 'vertex' ? labelWidthOf(each.label ?? '') + 16 : 220;
-  const widthOf = (place: Place, length: number): number =>
+  const widthOf = (place: LocationFrame, length: number): number =>
     [
       ...place.inner.map((each) => widthOf(each, length)),
       ...hostRows([place], length, isFlat).map(([cell = []]) =>
