@@ -132,7 +132,12 @@ function withProxyFacts(flowchart: Flowchart): Flowchart {
     const facts = { roles: ['load-balancer'], settings } as const;
     return inBox
       ? { ...vertex, stated: { ...facts, places: [] } }
-      : withStated(vertex, facts, (line) => !!proxySettingOf(line) || patterns.standby.test(line));
+      : withStated(
+          vertex,
+          facts,
+          (line) =>
+            !!proxySettingOf(line) || patterns.active.test(line) || patterns.standby.test(line),
+        );
   });
   return { ...flowchart, vertices };
 }
