@@ -174,7 +174,7 @@ it('draws etcd with a witness on the hosts that run it', () => {
     const { text } = drawView(index, 'cluster', { detail });
     expect(text).toContain('Masters with etcd and a witness: needs 3 of 5');
     expect(text).not.toMatch(/external|on master-1/);
-    const onHosts = detail === 'roles' ? / --- .*\[\(etcd\)\]/g : /\[\(etcd\)\].*\n *end/g;
+    const onHosts = detail === 'roles' ? / --- .*\[\(etcd\)\]/g : /^ {4}\S+\[\(etcd\)\]/gm;
     expect(text.match(onHosts)).toHaveLength(5);
   }
 });
