@@ -43,22 +43,12 @@ export function indexFlowchart(flowchart: Flowchart): Chart {
       stated,
     });
   }
-  const children = new Map<string, TextShape[]>();
-  for (const shape of shapes.values()) {
-    if (shape.parent !== undefined) appendTo(children, shape.parent, shape);
-  }
+  const children = groupBy([...shapes.values()], ({ parent }) => parent);
   const edgesOf = new Map<string, FlowchartEdge[]>();
-  for (const edge of flowchart.edges) {
-    appendTo(edgesOf, edge.from, edge);
-    if (edge.to !== edge.from) appendTo(edgesOf, edge.to, edge);
-  }
+  for (const edge of flowchart.edges)
+    for (const end of new Set([edge.from, edge.to]))
+      edgesOf.set(end, [...(edgesOf.get(end) ?? []), edge]);
   return { flowchart, shapes, children, edgesOf };
-}
-
-function appendTo<T>(map: Map<string, T[]>, key: string, value: T): void {
-  const list = map.get(key);
-  if (list === undefined) map.set(key, [value]);
-  else list.push(value);
 }
 
 /** The differences between the shapes of two texts. */
@@ -97,19 +87,15 @@ export function compareCharts(old: Chart, edited: Chart): ShapeDifferences {
     removed = removed.filter((each) => !olds.includes(each));
   }
   added = added.filter(isUnmatched);
+  const mayBeRenamed = (a: TextShape, b: TextShape) => mayBeRenamedShape(old, edited, before, a, b);
   // Outer subgraphs first, because their contents can be matched by location afterwards.
   for (const shape of added) {
-    const isCandidate = (candidate: TextShape): boolean =>
-      mayBeRenamedShape(old, edited, before, candidate, shape);
-    const candidates = removed.filter(isCandidate);
-    const [match] = candidates;
-    const rivals = added.filter(
-      (rival) => match !== undefined && mayBeRenamedShape(old, edited, before, match, rival),
-    );
-    if (match === undefined || candidates.length > 1 || rivals.length > 1) continue;
+    const [match, second] = removed.filter((each) => mayBeRenamed(each, shape));
+    if (!match || second || added.filter((rival) => mayBeRenamed(match, rival)).length > 1)
+      continue;
     before.set(shape.id, match.id);
     removed = removed.filter((each) => each !== match);
-    added = added.filter((each) => each !== shape);
+    added = added.filter(isUnmatched);
   }
   for (const id of strays) before.set(id, id);
   removed = removed.filter(({ id }) => !strays.has(id));

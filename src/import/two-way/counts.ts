@@ -1,4 +1,3 @@
-import type { DropTarget } from '../../design/commands/command.ts';
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
@@ -6,7 +5,7 @@ import { firstLine } from '../mermaid/shapes/roles.ts';
 import { parseWorkerCount } from '../mermaid/own-views/view-habits.ts';
 import type { TextShape } from './comparison.ts';
 import { findNamedHostOrDomain } from './place-edits.ts';
-import type { TextEdits } from './text-edits.ts';
+import { type TextEdits, dropTargetOf } from './text-edits.ts';
 
 /** Maximum number of workers to add at once, in case of a typing error. */
 const mostAtOnce = 200;
@@ -43,8 +42,7 @@ export function planWorkerCountEdit(
   const named = findNamedHostOrDomain(plan.index, is.stated?.places ?? [])?.id ?? '';
   const domain = [named, ...(around?.elements ?? [])].find((id) => plan.index.domains.has(id));
   for (let n = before; n < after; n += 1) {
-    const failureDomain = domain ?? domainWithFewestWorkers(plan);
-    const target: DropTarget = failureDomain === undefined ? {} : { failureDomain };
+    const target = dropTargetOf(plan, domain ?? domainWithFewestWorkers(plan));
     if (plan.run({ type: 'add-component', kind: 'worker', target }, label) === undefined) break;
   }
   return true;

@@ -41,10 +41,8 @@ const mostNamed = 2;
  * the host and the links of a new master, is not named.
  */
 export function describeTextEdits(before: Topology, after: Topology): Message {
-  const [old, edited] = [before, after].map(
-    (each) => withDeviceCards(indexTopology(each)).topology,
-  );
-  const { elements } = diffTopologies(old ?? before, edited ?? after);
+  const withAppliances = (design: Topology) => withDeviceCards(indexTopology(design)).topology;
+  const { elements } = diffTopologies(withAppliances(before), withAppliances(after));
   const comesOrGoes = new Set(
     elements.flatMap(({ id, before: was, after: is }) => (was && is ? [] : [id])),
   );

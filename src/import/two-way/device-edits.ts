@@ -3,7 +3,7 @@ import { localizedTexts } from '../../design/model/message.ts';
 import type { DrawnDevice } from '../mermaid/simplify/flowchart-devices.ts';
 import type { NamedPlaces } from '../mermaid/simplify/flowchart-places.ts';
 import { findNamedHostOrDomain } from './place-edits.ts';
-import type { KnownShapes } from './text-edits.ts';
+import type { ComparedTexts } from './text-edits.ts';
 
 const texts = localizedTexts({
   noEndpoint: '{name} was not added, because the design has no external load balancer.',
@@ -11,7 +11,7 @@ const texts = localizedTexts({
 
 /** Adds, renames, moves and removes the devices of the company's own load balancer. */
 export function planApplianceEdits(
-  { plan, before, oldShapes, shapes }: KnownShapes,
+  { plan, before, oldShapes, shapes }: ComparedTexts,
   old: readonly DrawnDevice[],
   edited: readonly DrawnDevice[],
   places: NamedPlaces,
@@ -21,7 +21,7 @@ export function planApplianceEdits(
     elementsOf(box).find((id) => plan.index.domains.has(id));
   for (const is of edited) {
     if (old.some(({ id }) => id === is.id)) continue;
-    const own = plan.topology.endpoints.filter(({ kind }) => kind === 'external-lb');
+    const own = plan.index.topology.endpoints.filter(({ kind }) => kind === 'external-lb');
     const endpoint = (own.find(({ id }) => elementsOf(is.endpoint).includes(id)) ?? own[0])?.id;
     const { name } = is;
     const failureDomain =

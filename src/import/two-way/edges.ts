@@ -1,12 +1,11 @@
 import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import type { FlowchartEdge } from '../flowchart.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Link } from '../../design/model/topology.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import type { Chart } from './comparison.ts';
-import type { TextEdits, KnownShapes } from './text-edits.ts';
+import type { TextEdits, ComparedTexts } from './text-edits.ts';
 
 const texts = localizedTexts({
   implied:
@@ -19,9 +18,16 @@ const texts = localizedTexts({
 
 /** All edges between two shapes, in either direction. */
 interface UndirectedEdge {
-  readonly a: string;
-  readonly b: string;
+  readonly ends: readonly [string, string];
   readonly dotted: boolean;
+}
+
+/** An edge of the edited text, with the elements that each end refers to. */
+interface Line {
+  readonly left: readonly string[];
+  readonly right: readonly string[];
+  /** The labels of its ends, for notes. */
+  readonly names: { readonly from: string; readonly to: string };
 }
 
 /** Groups the edges of a chart by their two ends. `nameOf` returns the name of an end. */
@@ -30,74 +36,47 @@ function undirectedEdgesOf(
   nameOf: (id: string) => string,
 ): Map<string, UndirectedEdge> {
   const joints = new Map<string, UndirectedEdge>();
-  for (const edge of chart.flowchart.edges) {
-    const a = nameOf(edge.from);
-    const b = nameOf(edge.to);
-    const key = undirectedKeyOf(a, b);
-    const known = joints.get(key);
-    const dotted = isDotted(edge) && (known?.dotted ?? true);
-    joints.set(key, { a: known?.a ?? a, b: known?.b ?? b, dotted });
+  for (const { from, to, stroke } of chart.flowchart.edges) {
+    const own = [nameOf(from), nameOf(to)] as const;
+    const key = own.toSorted().join('\n');
+    const { ends = own, dotted = true } = joints.get(key) ?? {};
+    joints.set(key, { ends, dotted: dotted && stroke === 'dotted' });
   }
   return joints;
 }
 
-function isDotted({ stroke }: FlowchartEdge): boolean {
-  return stroke === 'dotted';
-}
-
-export interface EdgeEdit extends KnownShapes {
-  readonly old: Chart;
-  readonly edited: Chart;
-  /** Elements that this edit creates. */
-  readonly made: ReadonlySet<string>;
-}
-
 /** Adds, removes and restyles links according to the edges of the edited text. */
-export function planEdgeEdits(edit: EdgeEdit): void {
-  const { plan, old, edited, before, shapes, oldShapes } = edit;
+export function planEdgeEdits(edit: ComparedTexts): void {
+  const { plan, old, edited, before, shapes } = edit;
   const was = undirectedEdgesOf(old, (id) => id);
   // Identifies a shape by its previous ID. New shapes get a prefix, because they can reuse the ID
   // of an old one.
   const stableIdOf = (id: string): string => before.get(id) ?? `new ${id}`;
   const is = undirectedEdgesOf(edited, stableIdOf);
-  const byName = new Map([...edited.shapes.keys()].map((id) => [stableIdOf(id), id]));
-  const meaningOf = (name: string): ShapeMeaning | undefined =>
-    shapes.get(byName.get(name) ?? '') ?? oldShapes.get(name);
-  const labelOf = (name: string): string => {
-    const shape = edited.shapes.get(byName.get(name) ?? '') ?? old.shapes.get(name);
-    return oneLine(shape?.label ?? name);
-  };
-  const endLabels = ({ a, b }: UndirectedEdge): { from: string; to: string } => ({
-    from: labelOf(a),
-    to: labelOf(b),
+  const byName = new Map([...edited.shapes.values()].map((each) => [stableIdOf(each.id), each]));
+  const meaningOf = (name: string) => shapes.get(byName.get(name)?.id ?? '');
+  const labelOf = (name: string): string => oneLine(byName.get(name)?.label ?? name);
+  const lineOf = ({ ends: [a, b] }: UndirectedEdge): Line => ({
+    left: linkableIdsOf(plan.index, meaningOf(a)),
+    right: linkableIdsOf(plan.index, meaningOf(b)),
+    names: { from: labelOf(a), to: labelOf(b) },
   });
 
   for (const [key, joint] of was) {
-    if (is.has(key) || hasRemovedEnd(edit, joint)) continue;
-    planEdgeRemoval(plan, meaningOf(joint.a), meaningOf(joint.b), endLabels(joint));
+    // A line that was removed together with one of its shapes needs no command.
+    if (!is.has(key) && joint.ends.every((end) => byName.has(end)))
+      planEdgeRemoval(plan, lineOf(joint));
   }
+  // Deleting a host removes its components, although their shapes may remain in the text.
+  const isGone = (end: string) =>
+    meaningOf(end)?.elements.every((id) => !plan.index.elements.has(id));
   for (const [key, joint] of is) {
     const previous = was.get(key);
-    if (previous?.dotted === joint.dotted) continue;
-    const a = meaningOf(joint.a);
-    const b = meaningOf(joint.b);
-    // Skips edges to elements that no longer exist. Deleting a host removes its components,
-    // although their shapes may remain in the text.
-    if ([a, b].some((each) => each?.elements.every((id) => !plan.index.elements.has(id)))) continue;
-    if (previous !== undefined) planLinkMode(plan, a, b, joint.dotted, endLabels(joint));
-    else planNewEdge(plan, a, b, joint.dotted, endLabels(joint));
+    if (previous?.dotted === joint.dotted || joint.ends.some(isGone)) continue;
+    if (previous !== undefined) planLinkMode(plan, lineOf(joint), joint.dotted);
+    else planNewEdge(plan, lineOf(joint), joint.dotted);
   }
-  removeUndrawnLinks(edit, is, byName);
-}
-
-function undirectedKeyOf(a: string, b: string): string {
-  return [a, b].toSorted().join('\n');
-}
-
-/** Whether an end of a line was removed from the text with its shape. */
-function hasRemovedEnd({ edited, before }: EdgeEdit, { a, b }: UndirectedEdge): boolean {
-  const kept = new Set([...edited.shapes.keys()].map((id) => before.get(id)));
-  return !kept.has(a) || !kept.has(b);
+  removeUndrawnLinks(edit, [...is.values()].map(lineOf));
 }
 
 /** Returns the components, endpoints or clusters that an edge to a shape refers to. */
@@ -110,141 +89,77 @@ function linkableIdsOf(index: TopologyIndex, meaning: ShapeMeaning | undefined):
   );
 }
 
-function linksBetween(
-  index: TopologyIndex,
-  a: ShapeMeaning | undefined,
-  b: ShapeMeaning | undefined,
-): readonly Link[] {
-  const left = new Set(linkableIdsOf(index, a));
-  const right = new Set(linkableIdsOf(index, b));
-  return index.topology.links.filter(
-    ({ from, to }) => (left.has(from) && right.has(to)) || (right.has(from) && left.has(to)),
-  );
+function linksBetween({ topology }: TopologyIndex, { left, right }: Line): readonly Link[] {
+  const leads = (from: string, to: string): boolean => left.includes(from) && right.includes(to);
+  return topology.links.filter(({ from, to }) => leads(from, to) || leads(to, from));
 }
 
-/**
- * Returns the VIP memberships that an edge represents. An edge between two holders of a VIP
- * represents the membership of the standby.
- */
-function vipMembershipsBetween(
-  index: TopologyIndex,
-  a: ShapeMeaning | undefined,
-  b: ShapeMeaning | undefined,
-): readonly { readonly endpoint: string; readonly member: string }[] {
-  const left = linkableIdsOf(index, a);
-  const right = linkableIdsOf(index, b);
-  return index.topology.endpoints.flatMap((endpoint) => {
-    if (!hasHolders(endpoint)) return [];
-    const other = left.includes(endpoint.id) ? right : right.includes(endpoint.id) ? left : [];
-    const members = endpoint.members.filter((id) => other.includes(id));
-    if (members.length > 0) return members.map((member) => ({ endpoint: endpoint.id, member }));
-    const pair = endpoint.members.filter((id) => left.includes(id) || right.includes(id));
-    const both = pair.some((id) => left.includes(id)) && pair.some((id) => right.includes(id));
-    if (endpoint.kind !== 'vip' || !both) return [];
-    const priority = (id: string): number => {
-      const component = index.components.get(id);
-      return component?.kind === 'load-balancer' ? component.priority : 0;
-    };
-    const [standby] = pair.toSorted((x, y) => priority(x) - priority(y));
-    return standby === undefined ? [] : [{ endpoint: endpoint.id, member: standby }];
+/** Returns the VIP memberships that an edge represents. */
+function vipMembershipsBetween({ topology }: TopologyIndex, { left, right }: Line) {
+  return topology.endpoints.filter(hasHolders).flatMap(({ id: endpoint, members }) => {
+    const other = left.includes(endpoint) ? right : right.includes(endpoint) ? left : [];
+    return members.filter((id) => other.includes(id)).map((member) => ({ endpoint, member }));
   });
 }
 
-type Names = { readonly from: string; readonly to: string };
-
-function edgeName({ from, to }: Names): string {
-  return `${from} – ${to}`;
+function edgeName({ names }: Line): string {
+  return `${names.from} – ${names.to}`;
 }
 
-function planEdgeRemoval(
-  plan: TextEdits,
-  a: ShapeMeaning | undefined,
-  b: ShapeMeaning | undefined,
-  names: Names,
-): void {
-  const links = linksBetween(plan.index, a, b);
-  const memberships = vipMembershipsBetween(plan.index, a, b);
-  if (links.length > 0)
-    plan.run({ type: 'remove', ids: links.map(({ id }) => id) }, edgeName(names));
+function planEdgeRemoval(plan: TextEdits, line: Line): void {
+  const ids = linksBetween(plan.index, line).map(({ id }) => id);
+  const memberships = vipMembershipsBetween(plan.index, line);
+  if (ids.length > 0) plan.run({ type: 'remove', ids }, edgeName(line));
   for (const membership of memberships) {
-    plan.run({ type: 'leave-endpoint', ...membership }, edgeName(names));
+    plan.run({ type: 'leave-endpoint', ...membership }, edgeName(line));
   }
-  if (links.length + memberships.length === 0) plan.addNote(texts.implied, names);
+  if (ids.length + memberships.length === 0) plan.addNote(texts.implied, line.names);
 }
 
-function planNewEdge(
-  plan: TextEdits,
-  a: ShapeMeaning | undefined,
-  b: ShapeMeaning | undefined,
-  dotted: boolean,
-  names: Names,
-): void {
-  const from = linkableIdsOf(plan.index, a);
-  const to = linkableIdsOf(plan.index, b);
-  if (from.length === 0 || to.length === 0) {
-    plan.addNote(texts.unknownEnd, names);
-    return;
-  }
-  const known = linksBetween(plan.index, a, b);
-  if (known.length === 0) {
-    if (
-      vipMembershipsBetween(plan.index, a, b).length > 0 ||
-      isImplicitEtcdLink(plan.index, from, to)
-    ) {
-      return;
-    }
-    // For a shape with several components, passes its host to `connect`, which picks the matching
-    // component.
-    const connectableId = (meaning: ShapeMeaning | undefined, ids: readonly string[]): string =>
-      ids.length === 1 ? (ids[0] ?? '') : (meaning?.elements.at(-1) ?? '');
-    const command = {
-      type: 'connect',
-      from: connectableId(a, from),
-      to: connectableId(b, to),
-    } as const;
-    if (plan.run(command, edgeName(names)) === undefined) return;
-  }
-  if (dotted || known.length > 0) planLinkMode(plan, a, b, dotted, names);
+function planNewEdge(plan: TextEdits, line: Line, dotted: boolean): void {
+  const { index } = plan;
+  const { left, right } = line;
+  // For a shape with several components, passes its host to `connect`, which picks the matching
+  // component.
+  const [from, to] = [left, right].map(([first, second]) =>
+    second === undefined ? first : index.components.get(second)?.host,
+  );
+  if (from === undefined || to === undefined) return plan.addNote(texts.unknownEnd, line.names);
+  if (linksBetween(index, line).length > 0) return planLinkMode(plan, line, dotted);
+  const isImplied = left.some((a) => right.some((b) => needsNoLink(index, a, b)));
+  if (isImplied || vipMembershipsBetween(index, line).length > 0) return;
+  if (plan.run({ type: 'connect', from, to }, edgeName(line)) && dotted)
+    planLinkMode(plan, line, dotted);
 }
 
 /**
- * Whether an edge shows a connection that needs no link: between a master and its own etcd member,
- * or between members of one cluster.
+ * Whether two components are connected without a link: the holders of one VIP, a master and its own
+ * etcd member, or the members of one cluster.
  */
-function isImplicitEtcdLink(
-  index: TopologyIndex,
-  from: readonly string[],
-  to: readonly string[],
+function needsNoLink(
+  { vipsOf, clusterOfMember, components }: TopologyIndex,
+  a: string,
+  b: string,
 ): boolean {
-  return from.some((a) =>
-    to.some((b) => {
-      const cluster = index.clusterOfMember.get(a) ?? index.clusterOfMember.get(b);
-      if (cluster === undefined) return false;
-      const [left, right] = [index.components.get(a), index.components.get(b)];
-      if (left?.kind === 'etcd' && right?.kind === 'etcd') {
-        return index.clusterOfMember.get(a) === index.clusterOfMember.get(b);
-      }
-      return cluster.placement === 'stacked' && left?.host === right?.host;
-    }),
-  );
+  if (vipsOf.get(a)?.some(({ members }) => members.includes(b))) return true;
+  const cluster = clusterOfMember.get(a) ?? clusterOfMember.get(b);
+  if (cluster === undefined) return false;
+  const [left, right] = [components.get(a), components.get(b)];
+  if (left?.kind === 'etcd' && right?.kind === 'etcd')
+    return clusterOfMember.get(a) === clusterOfMember.get(b);
+  return cluster.placement === 'stacked' && left?.host === right?.host;
 }
 
-function planLinkMode(
-  plan: TextEdits,
-  a: ShapeMeaning | undefined,
-  b: ShapeMeaning | undefined,
-  dotted: boolean,
-  names: Names,
-): void {
+function planLinkMode(plan: TextEdits, line: Line, dotted: boolean): void {
   const mode = dotted ? 'standby' : 'active';
-  const links = linksBetween(plan.index, a, b);
+  const links = linksBetween(plan.index, line);
   for (const link of links) {
     if (link.kind !== 'forwards' || link.mode === mode) continue;
     const patch = { mode };
-    plan.run({ type: 'update-element', collection: 'links', id: link.id, patch }, edgeName(names));
+    plan.run({ type: 'update-element', collection: 'links', id: link.id, patch }, edgeName(line));
   }
-  if (links.length === 0 && vipMembershipsBetween(plan.index, a, b).length > 0) {
-    plan.noteIfUnchanged(texts.holder, names);
+  if (links.length === 0 && vipMembershipsBetween(plan.index, line).length > 0) {
+    plan.noteIfUnchanged(texts.holder, line.names);
   }
 }
 
@@ -252,24 +167,19 @@ function planLinkMode(
  * Removes default links of new components that the text does not show. This only applies if the
  * text shows links of that kind.
  */
-function removeUndrawnLinks(
-  { plan, made, shapes }: EdgeEdit,
-  joints: ReadonlyMap<string, UndirectedEdge>,
-  byName: ReadonlyMap<string, string>,
-): void {
-  const drawn = new Set<string>();
-  for (const { a, b } of joints.values()) {
-    const left = shapes.get(byName.get(a) ?? '');
-    const right = shapes.get(byName.get(b) ?? '');
-    for (const { id } of linksBetween(plan.index, left, right)) drawn.add(id);
-  }
+function removeUndrawnLinks({ plan, made, shapes }: ComparedTexts, lines: readonly Line[]): void {
+  const drawn = new Set(
+    lines.flatMap((line) => linksBetween(plan.index, line)).map(({ id }) => id),
+  );
   const visible = new Set(
     [...shapes.values()].flatMap((meaning) => linkableIdsOf(plan.index, meaning)),
   );
   for (const id of made) {
     for (const kind of ['forwards', 'stores-in'] as const) {
       for (const end of ['from', 'to'] as const) {
-        const links = plan.topology.links.filter((link) => link.kind === kind && link[end] === id);
+        const links = plan.index.topology.links.filter(
+          (link) => link.kind === kind && link[end] === id,
+        );
         const shown = links.filter(({ from, to }) => visible.has(from) && visible.has(to));
         const undrawn = shown.filter((link) => !drawn.has(link.id));
         if (undrawn.length === 0 || undrawn.length === shown.length) continue;

@@ -3,7 +3,7 @@ import { sameValue } from '../../design/model/utils/same-value.ts';
 import type { Flowchart } from '../flowchart.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import { firstLine } from '../mermaid/shapes/roles.ts';
-import type { TextEdits } from './text-edits.ts';
+import type { ComparedTexts } from './text-edits.ts';
 
 const marginEdited: Localized = {
   en: 'Only hosts and locations can be changed here, so Apply discards your other edits. To keep their wording, copy the text. To change connections, use the view “Cluster”.',
@@ -19,19 +19,13 @@ const processMoved: Localized = {
 
 /**
  * Adds a note for the edits of `text` that cannot change the design, so that none is lost in silence.
- * @param drawn the text as Quorate drew it
  * @param flattened `drawn` without its layers
  */
-export function noteIgnoredEdits(
-  plan: TextEdits,
-  drawn: Flowchart,
-  flattened: Flowchart,
-  text: Flowchart,
-): void {
+export function noteIgnoredEdits({ plan, drawn, text }: ComparedTexts, flattened: Flowchart): void {
   const drawnLabels = new Set(labelsIn(drawn).map(String));
   const [, typed] = labelsIn(text).find((each) => !drawnLabels.has(String(each))) ?? [];
   const { guides } = drawn;
-  if (guides && !sameValue(guides.margin, text.guides?.margin)) plan.addNote(marginEdited, {});
+  if (guides && !sameValue(guides.margin, text.guides?.margin)) plan.addNote(marginEdited);
   for (const { id, label, host } of drawn.processes ?? []) {
     const owner = text.vertices.find((each) => each.id === host);
     if (owner && text.processes?.every((each) => each.id !== id || each.host !== host))

@@ -2,8 +2,7 @@ import type { Command } from '../../design/commands/command.ts';
 import { hasAddress } from '../../design/model/schema/endpoint-traits.ts';
 import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { nodeAddress, type TopologyIndex } from '../../design/graph/topology-index.ts';
-import { localizedTexts, type Localized, type MessageData } from '../../design/model/message.ts';
-import { elementCollections } from '../../design/model/topology.ts';
+import { localizedTexts } from '../../design/model/message.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import { firstLine } from '../mermaid/shapes/roles.ts';
 import { withMermaidNames, withoutMisleadingNames } from '../../design/graph/host-names.ts';
@@ -35,40 +34,37 @@ export function planLabelEdit(
 ): void {
   const { index } = plan;
   const element = index.elements.get(meaning?.elements[0] ?? '');
-  const refuse = (text: Localized, data: MessageData): void => plan.addNote(text, data);
+  const [label, typed] = [oneLine(was.label), oneLine(is.label)];
   if (meaning === undefined || element === undefined)
-    return refuse(texts.notAName, { label: oneLine(was.label) });
-  if (is.label.trim() === '') return refuse(texts.noName, { shape: is.id });
+    return plan.addNote(texts.notAName, { label });
+  if (is.label.trim() === '') return plan.addNote(texts.noName, { shape: is.id });
   // Refuses a label that equals the ID, which Mermaid gives a shape that appears only in an edge.
   const isBare = is.label === is.id && was.label !== was.id;
   if (!is.box && isBare && is.form === 'rect' && is.stated?.hasNoRole !== true)
-    return refuse(texts.noLabel, { shape: is.id });
+    return plan.addNote(texts.noLabel, { shape: is.id });
   const stored = 'name' in element && typeof element.name === 'string' ? element.name : '';
   const { name, suffix } = nameInLabel(index, element.id, stored, was.label);
-  const address = editableAddressOf(index, meaning);
+  const address = editableAddressOf(index, element.id);
   const read = readChangedLabel(
     was.label,
     is.label,
     name === '' ? element.id : name,
     address?.value,
   );
-  if (read === undefined) return refuse(texts.notAName, { label: oneLine(was.label) });
-  if (read.name !== undefined && read.name !== name) {
+  if (read === undefined) return plan.addNote(texts.notAName, { label });
+  if (read.name !== name) {
     if (read.name.includes(addressMask) && !stored.includes(addressMask))
-      return refuse(texts.masked, { label: oneLine(was.label) });
+      return plan.addNote(texts.masked, { label });
     // A name with a dot has its own domain.
     const whole = read.name.includes('.') ? read.name : read.name + suffix;
     for (const id of meaning.names) {
       if (id !== element.id && (relabelled.has(id) || hasHiddenName(index, id))) continue;
-      const command = { type: 'rename', id, name: whole.slice(0, 512) } as const;
-      plan.run(command, oneLine(is.label));
+      plan.run({ type: 'rename', id, name: whole.slice(0, 512) }, typed);
     }
   }
-  if (read.address !== undefined && address !== undefined && read.address !== address.value) {
-    plan.run(address.change(read.address), oneLine(is.label));
-  }
-  const said = (read.name ?? name) !== name || (read.address ?? address?.value) !== address?.value;
-  if (!said) plan.noteIfUnchanged(texts.notAName, { label: oneLine(was.label) });
+  if (address !== undefined && read.address !== undefined && read.address !== address.value)
+    plan.run(address.change(read.address), typed);
+  else if (read.name === name) plan.noteIfUnchanged(texts.notAName, { label });
 }
 
 /** Whether an etcd member is only drawn with its host's name. It keeps its own if the host is renamed. */
@@ -104,33 +100,27 @@ function nameInLabel(
  * Finds the name and address in a changed label by the text around them in the previous label.
  * Undefined if the user has changed the text that the view adds.
  */
-export function readChangedLabel(
+function readChangedLabel(
   was: string,
   is: string,
   name: string,
-  address: string | undefined,
-): { readonly name?: string; readonly address?: string } | undefined {
+  address = '',
+): { readonly name: string; readonly address?: string | undefined } | undefined {
   const at = was.indexOf(name);
-  const addressAt =
-    address === undefined || address === ''
-      ? -1
-      : was.indexOf(address, Math.max(0, at) + name.length);
+  const addressAt = address === '' ? -1 : was.indexOf(address, Math.max(0, at) + name.length);
   // A label without the name, for example a role on a host with the same name, is replaced
   // completely.
   if (at < 0) return { name: is.trim() };
   const head = was.slice(0, at);
   const between = was.slice(at + name.length, addressAt < 0 ? undefined : addressAt);
-  const tail = addressAt < 0 || address === undefined ? '' : was.slice(addressAt + address.length);
+  const tail = addressAt < 0 ? '' : was.slice(addressAt + address.length);
   const match = new RegExp(
     `^${regexWithAnyNumbers(head)}([^\\n]+?)${regexWithAnyNumbers(between)}${addressAt < 0 ? '' : `([^\\n]+?)${regexWithAnyNumbers(tail)}`}$`,
     'u',
   ).exec(is);
   if (match !== null) {
     const [, newName = '', newAddress] = match;
-    return {
-      name: newName.trim(),
-      ...(newAddress === undefined ? {} : { address: newAddress.trim() }),
-    };
+    return { name: newName.trim(), address: newAddress?.trim() };
   }
   // The label no longer has the view's extra text, so a single line is taken as the new name.
   return is.includes('\n') ? undefined : { name: is.trim() };
@@ -147,51 +137,43 @@ function regexWithAnyNumbers(text: string): string {
     .replace(/\d+/g, '\\d+');
 }
 
+/** The address that the label of an element can show, and the command that changes it. */
 function editableAddressOf(
   index: TopologyIndex,
-  { elements }: ShapeMeaning,
+  id: string,
 ): { readonly value: string; readonly change: (address: string) => Command } | undefined {
-  for (const id of elements) {
-    const endpoint = index.endpoints.get(id);
-    if (endpoint !== undefined) {
-      if (hasAddress(endpoint) && typeof endpoint.address === 'string') {
-        return {
-          value: endpoint.address,
-          change: (address) => ({
-            type: 'update-element',
-            collection: 'endpoints',
-            id,
-            patch: { address },
-          }),
-        };
-      }
+  const endpoint = index.endpoints.get(id);
+  if (endpoint !== undefined) {
+    if (hasAddress(endpoint) && typeof endpoint.address === 'string') {
       return {
-        value: index.topology.cluster.endpoint,
-        change: (address) => ({
-          type: 'update-settings',
-          part: 'cluster',
-          patch: { endpoint: address },
-        }),
-      };
-    }
-    const host = index.hosts.get(id) ?? index.hosts.get(index.components.get(id)?.host ?? '');
-    const value = nodeAddress(host);
-    if (host !== undefined && value !== undefined) {
-      return {
-        value,
+        value: endpoint.address,
         change: (address) => ({
           type: 'update-element',
-          collection: 'hosts',
-          id: host.id,
-          patch: { addresses: host.addresses.map((each) => (each === value ? address : each)) },
+          collection: 'endpoints',
+          id,
+          patch: { address },
         }),
       };
     }
+    return {
+      value: index.topology.cluster.endpoint,
+      change: (address) => ({
+        type: 'update-settings',
+        part: 'cluster',
+        patch: { endpoint: address },
+      }),
+    };
   }
-  return undefined;
-}
-
-/** Whether an id belongs to an element that still exists. */
-export function elementExists(plan: TextEdits, id: string): boolean {
-  return elementCollections.some((list) => plan.topology[list].some((each) => each.id === id));
+  const host = index.hosts.get(index.components.get(id)?.host ?? id);
+  const value = nodeAddress(host);
+  if (host === undefined || value === undefined) return undefined;
+  return {
+    value,
+    change: (address) => ({
+      type: 'update-element',
+      collection: 'hosts',
+      id: host.id,
+      patch: { addresses: host.addresses.map((each) => (each === value ? address : each)) },
+    }),
+  };
 }

@@ -7,7 +7,7 @@ import { addressMask } from '../../picture/shown-design.ts';
 import { pickNoteOwner, type DrawnNote } from '../mermaid/simplify/flowchart-notes.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import { findNamedHostOrDomain } from './place-edits.ts';
-import type { KnownShapes } from './text-edits.ts';
+import type { ComparedTexts } from './text-edits.ts';
 
 const texts = localizedTexts({
   shortened: 'The note “{start}…” is too long to edit here. Edit it on the canvas.',
@@ -21,7 +21,7 @@ const countMasks = (text: string): number =>
 
 /** Adds, changes, moves and removes notes. Notes that the view does not show stay as they are. */
 export function planNoteEdits(
-  { plan, before, oldShapes, shapes }: KnownShapes,
+  { plan, before, oldShapes, shapes }: ComparedTexts,
   old: readonly DrawnNote[],
   edited: readonly DrawnNote[],
 ): void {
@@ -33,7 +33,9 @@ export function planNoteEdits(
   for (const was of old) {
     const is = left.get(was.id);
     left.delete(was.id);
-    const note = notesInDesign(plan.topology).find(({ id }) => id === oldShapes.get(was.id)?.note);
+    const note = notesInDesign(plan.index.topology).find(
+      ({ id }) => id === oldShapes.get(was.id)?.note,
+    );
     if (note === undefined) continue;
     const { id } = note;
     if (is === undefined) {

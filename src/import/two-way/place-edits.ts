@@ -8,7 +8,7 @@ import { isSameName } from '../../picture/drawn/names.ts';
 import { sharedLocations } from '../../picture/mermaid/locations.ts';
 import type { NamedPlace } from '../flowchart.ts';
 import type { NamedPlaces } from '../mermaid/simplify/flowchart-places.ts';
-import type { KnownShapes } from './text-edits.ts';
+import { type ComparedTexts, dropTargetOf } from './text-edits.ts';
 
 const texts = localizedTexts({
   unknown: '{shape} was not moved, because the design has no “{place}”.',
@@ -27,7 +27,7 @@ export function hiddenLocationsOf(index: TopologyIndex, places: NamedPlaces): Fa
  * @param around where a host is whose label names no location
  */
 export function planLocationLabelEdits(
-  { plan, before, shapes, oldShapes }: KnownShapes,
+  { plan, before, shapes, oldShapes }: ComparedTexts,
   old: NamedPlaces,
   edited: NamedPlaces,
   needsNoPlace: (shape: string) => boolean,
@@ -57,8 +57,7 @@ export function planLocationLabelEdits(
       if (is.length >= was.length && chain.some((each) => each === to)) continue;
       plan.run({ type: 'move-host', host, failureDomain: (to ?? around)?.id ?? null }, shape);
     } else if (component !== undefined && index.components.get(component)?.host !== to?.id) {
-      const target = to === undefined ? {} : isHost ? { host: to.id } : { failureDomain: to.id };
-      plan.run({ type: 'move-component', component, target }, shape);
+      plan.run({ type: 'move-component', component, target: dropTargetOf(plan, to?.id) }, shape);
     }
   }
 }

@@ -71,13 +71,11 @@ function comparableContentOf({ flowchart, shapes }: KnownText): readonly string[
   const key = (id: string | undefined): string =>
     id === undefined ? '' : (shapes.get(id)?.elements.toSorted().join('+') ?? '?');
   const said = [...chart.shapes.values()]
-    .filter(({ id }) => shapes.get(id)?.part === false)
+    .filter(({ id }) => shapes.has(id))
     .map(({ id, label, parent }) => `${key(id)} “${label}” in ${key(parent)}`);
   // Flattens the layers, because an edge to a subgraph equals direct edges to its shapes.
   const lines = flattenLayers(flowchart)
-    .rest.edges.filter(
-      ({ from, to }) => shapes.get(from)?.part === false && shapes.get(to)?.part === false,
-    )
+    .rest.edges.filter(({ from, to }) => shapes.has(from) && shapes.has(to))
     .map(({ from, to, stroke }) => `${[key(from), key(to)].toSorted().join(' – ')} ${stroke}`);
   return [...new Set([...said, ...lines])].toSorted();
 }
@@ -107,7 +105,7 @@ function editableShapes({
 }: KnownText): (TextShape & { meaning: ShapeMeaning })[] {
   return [...indexFlowchart(flowchart).shapes.values()].flatMap((shape) => {
     const meaning = shapes.get(shape.id);
-    return meaning === undefined || meaning.part ? [] : [{ ...shape, meaning }];
+    return meaning === undefined ? [] : [{ ...shape, meaning }];
   });
 }
 
@@ -189,7 +187,7 @@ it('removes elements that are missing in the text, with their contents', async (
       );
       const ids = [...gone].flatMap((id) => {
         const meaning = text.shapes.get(id);
-        return meaning === undefined || meaning.part ? [] : meaning.elements;
+        return meaning === undefined ? [] : meaning.elements;
       });
       // A cluster is kept if its members are also drawn elsewhere, and the text gets a note.
       const isCluster = topology.etcdClusters.some(({ id }) => shape.meaning.elements.includes(id));

@@ -8,8 +8,7 @@ import { extractNoteShapes } from '../mermaid/simplify/flowchart-notes.ts';
 import { extractLocationLines } from '../mermaid/simplify/flowchart-places.ts';
 import { flattenLayers } from '../mermaid/own-views/layers/flatten-layers.ts';
 import { firstLine } from '../mermaid/shapes/roles.ts';
-import { furtherRolesOf, omittedRoleOf } from '../mermaid/own-views/zone-columns.ts';
-import { indexFlowchart, compareCharts, type TextShape } from './comparison.ts';
+import { indexFlowchart, compareCharts } from './comparison.ts';
 import { planWorkerCountEdit } from './counts.ts';
 import { planApplianceEdits } from './device-edits.ts';
 import { planEdgeEdits } from './edges.ts';
@@ -26,7 +25,7 @@ import { planNewShapes } from './new-shapes.ts';
 import { planNoteEdits } from './note-edits.ts';
 import { hiddenLocationsOf, planLocationLabelEdits } from './place-edits.ts';
 import { planSubgraphMoves, planShapeRemovals } from './places.ts';
-import { TextEdits } from './text-edits.ts';
+import { TextEdits, type ComparedTexts } from './text-edits.ts';
 import { sameValue } from '../../design/model/utils/same-value.ts';
 
 /** The parsed Mermaid text of a view before the user's edits. */
@@ -58,34 +57,28 @@ export function reconcileTextEdits(
   typed: Flowchart,
 ): Reconciled {
   const plan = new TextEdits(base);
-  const text = withGuestRenames(plan, known.flowchart, typed);
-  const { rest: oldPlain, remarks: oldRemarks } = flattenLayers(known.flowchart);
-  const { remarks } = flattenLayers(text, known.flowchart);
-  const editedPlain = withoutRefusedEdits(plan, known.flowchart, text);
-  const [oldParts, editedParts] = [splitAnnotations(oldPlain), splitAnnotations(editedPlain)];
+  const { flowchart: drawn, shapes: oldShapes } = known;
+  const text = withGuestRenames(plan, drawn, typed);
+  const [oldFlat, editedFlat] = [flattenLayers(drawn), flattenLayers(text, drawn)];
+  const editedPlain = withoutRefusedEdits(plan, drawn, text);
+  const [oldParts, editedParts] = [splitAnnotations(oldFlat.rest), splitAnnotations(editedPlain)];
   const old = indexFlowchart(oldParts.rest);
   const edited = indexFlowchart(editedParts.rest);
   const comparison = compareCharts(old, edited);
   const shapes = new Map<string, ShapeMeaning>();
   for (const [id, before] of comparison.before) {
-    const meaning = known.shapes.get(before);
+    const meaning = oldShapes.get(before);
     if (meaning !== undefined) shapes.set(id, meaning);
   }
   const made = new Set<string>();
-  const added = new Set(comparison.added.map(({ id }) => id));
-  const places = { plan, old, edited, comparison, oldShapes: known.shapes, shapes };
+  const compared = { ...comparison, plan, view, drawn, text, old, edited, oldShapes, shapes, made };
 
-  const asVertex = ({ label, classes, form }: TextShape) => ({ label, classes, shape: form });
-  const furtherRoles = (shape: TextShape) => furtherRolesOf(asVertex(shape), text, known.flowchart);
-  const omittedRole = (shape: TextShape) => omittedRoleOf(asVertex(shape), text);
-  const newShapes = { furtherRoles, omittedRole, plan, view, edited, added, shapes, made };
   const hidden = hiddenLocationsOf(plan.index, editedParts.places);
-  planNewLocations(plan, oldPlain, editedPlain, hidden);
-  planNewShapes(newShapes);
-  planNewLayerShapes(newShapes, view === 'cluster' ? hidden[0] : undefined);
-  planSubgraphMoves(places);
-  const changed = planLabelAndSettingEdits(plan, old, edited, comparison.before, shapes);
-  const meanings = { plan, before: comparison.before, shapes, oldShapes: known.shapes };
+  planNewLocations(plan, oldFlat.rest, editedPlain, hidden);
+  planNewShapes(compared);
+  planNewLayerShapes(compared, view === 'cluster' ? hidden[0] : undefined);
+  planSubgraphMoves(compared);
+  const changed = planLabelAndSettingEdits(compared);
   const isInFrame = (id: string): boolean => {
     const box = text.subgraphs.find(({ members }) => members.includes(id));
     const around = shapes.get(box?.id ?? '')?.elements ?? [];
@@ -96,48 +89,38 @@ export function reconcileTextEdits(
   const isRenamed = (id: string): boolean =>
     changed.some(({ was, is }) => is.id === id && firstLine(was.label) !== firstLine(is.label));
   planLocationLabelEdits(
-    meanings,
+    compared,
     oldParts.places,
     editedParts.places,
     (id) => isInFrame(id) || isRenamed(id),
     hidden[0],
   );
-  planShapeRemovals(places);
-  planEdgeEdits({ ...meanings, old, edited, made });
-  planApplianceEdits(meanings, oldParts.devices, editedParts.devices, editedParts.places);
-  planNoteEdits(meanings, oldParts.notes, editedParts.notes);
+  planShapeRemovals(compared);
+  planEdgeEdits(compared);
+  planApplianceEdits(compared, oldParts.devices, editedParts.devices, editedParts.places);
+  planNoteEdits(compared, oldParts.notes, editedParts.notes);
   const direction = directionOf(text.direction);
-  if (direction !== directionOf(known.flowchart.direction)) {
+  if (direction !== directionOf(drawn.direction)) {
     const patch = { [view]: { ...base.views[view], direction } };
     plan.run({ type: 'update-settings', part: 'views', patch }, text.direction);
   }
-  noteIgnoredEdits(plan, known.flowchart, oldPlain, text);
+  noteIgnoredEdits(compared, oldFlat.rest);
   const notes = [
     ...plan.notes,
-    ...remarks.filter((each) => !oldRemarks.some((other) => sameValue(each, other))),
+    ...editedFlat.remarks.filter(
+      (each) => !oldFlat.remarks.some((other) => sameValue(each, other)),
+    ),
   ];
-  return { commands: plan.commands, notes, topology: plan.topology };
+  return { commands: plan.commands, notes, topology: plan.index.topology };
 }
 
-type IndexedChart = ReturnType<typeof indexFlowchart>;
-
-/**
- * Plans the edits inside the shapes that both texts have. Returns the shapes whose label has changed.
- * @param oldIds the id that each shape of `edited` has in `old`
- */
-function planLabelAndSettingEdits(
-  plan: TextEdits,
-  old: IndexedChart,
-  edited: IndexedChart,
-  oldIds: ReadonlyMap<string, string>,
-  shapes: ReadonlyMap<string, ShapeMeaning>,
-) {
-  const changed = [...edited.shapes.values()].flatMap((is) => {
-    const was = old.shapes.get(oldIds.get(is.id) ?? '');
-    return was === undefined || was.label === is.label || is.stated?.isUnnamed === true
-      ? []
-      : [{ was, is }];
+/** Plans the edits inside the shapes that both texts have. Returns the shapes whose label has changed. */
+function planLabelAndSettingEdits({ plan, old, edited, before, shapes }: ComparedTexts) {
+  const kept = [...edited.shapes.values()].flatMap((is) => {
+    const was = old.shapes.get(before.get(is.id) ?? '');
+    return was ? { was, is } : [];
   });
+  const changed = kept.filter(({ was, is }) => was.label !== is.label && !is.stated?.isUnnamed);
   const relabelled = new Set(changed.map(({ is }) => shapes.get(is.id)?.elements[0] ?? ''));
   for (const { was, is } of changed) {
     const meaning = shapes.get(is.id);
@@ -145,11 +128,8 @@ function planLabelAndSettingEdits(
       meaning === undefined && planWorkerCountEdit(plan, was, is, shapes.get(is.parent ?? ''));
     if (!isCount) planLabelEdit(plan, meaning, was, is, relabelled);
   }
-  for (const is of edited.shapes.values()) {
-    const was = old.shapes.get(oldIds.get(is.id) ?? '');
-    if (was !== undefined)
-      planShapeSettingEdits(plan, shapes.get(is.id)?.elements ?? [], was.stated, is);
-  }
+  for (const { was, is } of kept)
+    planShapeSettingEdits(plan, shapes.get(is.id)?.elements ?? [], was.stated, is);
   return changed;
 }
 

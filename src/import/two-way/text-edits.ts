@@ -1,5 +1,5 @@
 import { applyCommand } from '../../design/commands/apply.ts';
-import type { Command } from '../../design/commands/command.ts';
+import type { Command, DropTarget } from '../../design/commands/command.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import {
   localizedTexts,
@@ -10,7 +10,9 @@ import {
 } from '../../design/model/message.ts';
 import { usedIds } from '../../design/model/ids.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
+import type { ShapeMeaning, ViewId } from '../../picture/mermaid/view.ts';
+import type { Flowchart } from '../flowchart.ts';
+import type { Chart, ShapeDifferences } from './comparison.ts';
 
 const texts = localizedTexts({
   refused: '“{what}” was not applied. {reason}',
@@ -21,19 +23,14 @@ export class TextEdits {
   readonly commands: Command[] = [];
   readonly #notes = new Map<string, Message>();
   readonly #idle: Message[] = [];
-  #topology: Topology;
-  #index: TopologyIndex | undefined;
+  #index: TopologyIndex;
 
   constructor(base: Topology) {
-    this.#topology = base;
+    this.#index = indexTopology(base);
   }
 
-  get topology(): Topology {
-    return this.#topology;
-  }
-
+  /** The design after the commands so far. */
   get index(): TopologyIndex {
-    this.#index ??= indexTopology(this.#topology);
     return this.#index;
   }
 
@@ -60,27 +57,40 @@ export class TextEdits {
    * @returns the ids of new elements, or undefined if the command was rejected
    */
   run(command: Command, what: string): readonly string[] | undefined {
-    const result = applyCommand(this.#topology, command);
+    const { topology } = this.#index;
+    const result = applyCommand(topology, command);
     if (!result.ok) {
       this.addNote(texts.refused, { what, reason: result.reason });
       return undefined;
     }
-    if (result.topology === this.#topology) return [];
-    const before = usedIds(this.#topology);
+    if (result.topology === topology) return [];
+    const before = usedIds(topology);
     this.commands.push(command);
-    this.#topology = result.topology;
-    this.#index = undefined;
+    this.#index = indexTopology(result.topology);
     return [...usedIds(result.topology)].filter((id) => !before.has(id));
   }
 }
 
-/** The design elements that the shapes of a Mermaid text represent, before and after its edits. */
-export interface KnownShapes {
+/** A Mermaid text before and after its edits, with the design elements that its shapes represent. */
+export interface ComparedTexts extends ShapeDifferences {
   readonly plan: TextEdits;
-  /** Maps ids in the edited text to ids in the previous text. */
-  readonly before: ReadonlyMap<string, string>;
-  /** The elements of each shape in the edited text, including new shapes. */
-  readonly shapes: ReadonlyMap<string, ShapeMeaning>;
+  readonly view: ViewId;
+  /** Both texts as they were parsed. */
+  readonly drawn: Flowchart;
+  readonly text: Flowchart;
+  /** Both texts without their layers, notes and appliances. */
+  readonly old: Chart;
+  readonly edited: Chart;
   /** The elements of each shape in the previous text. */
   readonly oldShapes: ReadonlyMap<string, ShapeMeaning>;
+  /** The elements of each shape in the edited text. New elements are added to this map. */
+  readonly shapes: Map<string, ShapeMeaning>;
+  /** Ids of new components. */
+  readonly made: Set<string>;
+}
+
+/** Puts a component on the host `place`, or else on a new host in the location `place`, if any. */
+export function dropTargetOf({ index }: TextEdits, place: string | undefined): DropTarget {
+  if (place === undefined) return {};
+  return index.hosts.has(place) ? { host: place } : { failureDomain: place };
 }

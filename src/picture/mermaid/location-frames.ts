@@ -2,15 +2,12 @@ import { localizedTexts } from '../../design/model/message.ts';
 import type { FailureDomain } from '../../design/model/topology.ts';
 import { failureDomainKindNames } from '../../design/model/wording/kind-names.ts';
 import { blankLine } from '../../format/mermaid-label.ts';
-import type { MermaidSubgraph, MermaidVertex } from '../../format/print-mermaid.ts';
-import { diagramClasses } from './classes.ts';
+import type { MermaidSubgraph } from '../../format/print-mermaid.ts';
 import { type DiagramWriter, mermaidBox } from './drawing.ts';
 import { labelWidthOf } from './rows.ts';
 import { summaryPrefix } from './words.ts';
 import { cardVertex } from './zones/cells.ts';
-import { chainsDown, wrappedRow } from './zones/table.ts';
-
-export type FrameContent = MermaidVertex | MermaidSubgraph;
+import { chainsDown, wrappedRow, filledColumn, type FrameContent } from './zones/table.ts';
 
 /** A frame with the locations and hosts directly in it. */
 export interface LocationFrame {
@@ -64,14 +61,13 @@ export function arrangePlaces(drawing: DiagramWriter, places: readonly LocationF
     // Mermaid stacks unlinked shapes across the direction of their frame, with less space than links need.
     const isColumn = isTable && count === 0 && rows.flat().every((cell) => cell.length < 2);
     return columns.map((place, at): MermaidSubgraph => {
-      const cells = rows.map((row) => filledCell(row, at, gap));
-      if (!isColumn) chains.push(...chainsDown(cells, () => false));
+      const cells = filledColumn(rows, at, gap);
+      if (!isColumn) chains.push(...chainsDown(cells));
       const look = place ? (depth % 2 === 1 ? 'box' : 'layer') : 'gap';
       const children = cells.length > 0 ? cells.flat() : [gap()];
       return {
-        ...mermaidBox(place?.id ?? gapId(), place?.title ?? blankLine, children),
+        ...mermaidBox(place?.id ?? gapId(), place?.title ?? blankLine, children, look),
         direction: isColumn ? 'LR' : 'TB',
-        className: diagramClasses[look].name,
       };
     });
   };
@@ -82,7 +78,7 @@ export function arrangePlaces(drawing: DiagramWriter, places: readonly LocationF
       frames(group, length, 0),
     );
   });
-  return { bands, chains: [...chains, ...chainsDown(bands, () => false)] };
+  return { bands, chains: [...chains, ...chainsDown(bands)] };
 }
 
 /** One cell for each column in each row. With `byLayer`, each layer begins a new row. */
@@ -95,25 +91,6 @@ function hostRows(
     ? (columns[0]?.layers ?? []).map((_, at) => columns.map((each) => each?.layers[at] ?? []))
     : [columns.map((each) => each?.layers.flat() ?? [])];
   return layers.flatMap((layer) => wrappedRow(layer, length));
-}
-
-/** The shapes of a cell, or a gap, with as many lines as the tallest label in their row. */
-function filledCell(
-  row: readonly (readonly FrameContent[])[],
-  at: number,
-  gap: () => FrameContent,
-): FrameContent[] {
-  const linesOf = (each: FrameContent) =>
-    each.kind === 'vertex' ? (each.label ?? '').split('\n') : [];
-  const length = Math.max(1, ...row.flat().map((each) => linesOf(each).length));
-  return (row[at]?.length ? row[at] : [gap()]).map((each) =>
-    each.kind === 'vertex'
-      ? {
-          ...each,
-          label: Array.from({ length }, (_, n) => linesOf(each)[n] || blankLine).join('\n'),
-        }
-      : each,
-  );
 }
 
 /** One host in each row if that gives a short table. Otherwise as many as fit on a page. */

@@ -14,7 +14,6 @@ it('maps a box to its elements: host and component if they share a box', () => {
   expect(external.get('master-1')).toEqual({
     elements: ['host-m1', 'm1'],
     names: ['host-m1', 'm1'],
-    part: false,
   });
   expect(external.get('etcd')?.elements).toEqual(['etcd']);
 });

@@ -5,6 +5,7 @@ import { firstLine } from '../shapes/roles.ts';
 import { parseLocationLine } from '../simplify/flowchart-places.ts';
 import { layerPatterns, softwareSetting } from './layers/words.ts';
 import { domainOfId } from './view-habits.ts';
+import { withRestoredLines } from './layers/shapes.ts';
 
 /** The wording of these views. Chinese is hard-coded, because that locale may not be loaded. */
 const patterns = {
@@ -28,19 +29,13 @@ export function withFactsOfPartialViews(edited: Flowchart, earlier: Flowchart): 
   if (earlier.origin === undefined) return edited;
   const read = (flowchart: Flowchart) =>
     withEtcdFacts(withProxyFacts(withActiveBackends(flowchart, earlier)), earlier.countsVotes);
-  // A label that was replaced by only a name keeps its other lines, so that the edit is a rename.
+  if (earlier.processes) return read(edited);
   const labels = new Map(
     read(earlier).vertices.flatMap(({ id, stated }, at) =>
-      stated ? [[id, earlier.vertices[at]!.label.split('\n')] as const] : [],
+      stated ? [[id, earlier.vertices[at]!.label] as const] : [],
     ),
   );
-  const vertices = edited.vertices.map((each) => {
-    const [first, ...lines] = labels.get(each.id) ?? [];
-    const isName = !each.label.includes('\n') && ![each.id, first, ''].includes(each.label);
-    return isName && !earlier.processes
-      ? { ...each, label: [each.label, ...lines].join('\n') }
-      : each;
-  });
+  const vertices = edited.vertices.map((each) => withRestoredLines(each, labels));
   return read({ ...edited, vertices });
 }
 

@@ -51,15 +51,14 @@ export function etcdOnMastersOf(index: TopologyIndex): EtcdOnMasters | undefined
 /** `Masters with etcd`, and all in which the cluster differs from stacked etcd. */
 export function nameWithEtcd(
   drawing: DiagramWriter,
-  index: TopologyIndex,
   masters: string,
   { cluster, others, usesAll }: EtcdOnMasters,
 ): string {
-  const kind = etcdTopologyOf(index, cluster);
+  const kind = etcdTopologyOf(drawing.index, cluster);
   const words = kind === 'witness' ? layerTexts.withWitness : layerTexts.withEtcd;
   const name = drawing.translate(words, { masters, count: others.length });
   if (usesAll) return drawing.translate(layerTexts.usesAll, { name });
   if (kind === 'external') return drawing.translate(layerTexts.ownService, { name });
-  const isAssumed = kind === 'stacked' && isUnknown(index.topology, 'etcd-placement');
+  const isAssumed = kind === 'stacked' && isUnknown(drawing.index.topology, 'etcd-placement');
   return isAssumed ? drawing.translate(layerTexts.assumedLayer, { name }) : name;
 }

@@ -1,6 +1,10 @@
 import { blankLine } from '../../../format/mermaid-label.ts';
-import type { MermaidVertex } from '../../../format/print-mermaid.ts';
+import type { MermaidVertex, MermaidSubgraph } from '../../../format/print-mermaid.ts';
 import { labelWidthOf, widestRow } from '../rows.ts';
+
+export type FrameContent = MermaidVertex | MermaidSubgraph;
+
+type ShapeRow = readonly (readonly FrameContent[])[];
 
 type Cell = readonly MermaidVertex[];
 /** One cell for each column. The first column is the request path. */
@@ -49,39 +53,38 @@ function tableWidthOf(rows: readonly CellRow[]): number {
  * level with its row even if it is taller
  */
 export function filledColumn(
-  rows: readonly CellRow[],
+  rows: readonly ShapeRow[],
   at: number,
   gap: () => MermaidVertex,
-  hasOneStep: boolean,
-): Cell[] {
+  hasOneStep = false,
+): FrameContent[][] {
   return rows.map((row) => {
     const length = lineCountOf(row.slice(hasOneStep && at > 0 ? 1 : 0));
-    return (row[at]?.length ? row[at] : [gap()]).map((each) => ({
-      ...each,
-      label: Array.from({ length }, (_, n) => linesOf(each)[n] || blankLine).join('\n'),
-    }));
+    const padded = (each: FrameContent) =>
+      Array.from({ length }, (_, n) => linesOf(each)[n] || blankLine);
+    return (row[at]?.length ? row[at] : [gap()]).map((each) =>
+      each.kind === 'vertex' ? { ...each, label: padded(each).join('\n') } : each,
+    );
   });
 }
 
-const linesOf = ({ label = '' }: MermaidVertex) => label.split('\n');
+const linesOf = (shape: FrameContent) =>
+  (shape.kind === 'vertex' ? (shape.label ?? '') : '').split('\n');
 
 /** The number of lines in the tallest shape of `cells`. */
-export function lineCountOf(cells: CellRow): number {
+export function lineCountOf(cells: ShapeRow): number {
   return Math.max(...cells.flat().map((each) => linesOf(each).length));
 }
 
-/** Chains of ids that put each cell below the one before it, except where `hasArrow` already does. */
-export function chainsDown(
-  cells: readonly (readonly { readonly id: string }[])[],
-  hasArrow: (from: string, to: string) => boolean,
-): string[][] {
+/** Chains of ids that put each cell below the one before it, except between `steps`, which have arrows. */
+export function chainsDown(cells: ShapeRow, steps: readonly string[] = []): string[][] {
   const chains: string[][] = [];
-  const idAt = (cell: (typeof cells)[number], at: number): string => (cell[at] ?? cell.at(-1)!).id;
+  const idAt = (cell: readonly FrameContent[], at: number): string => (cell[at] ?? cell.at(-1)!).id;
   for (const [row, lower] of cells.slice(1).entries()) {
     const upper = cells[row]!;
     for (let at = 0; at < Math.max(upper.length, lower.length); at += 1) {
       const [from, to] = [idAt(upper, at), idAt(lower, at)];
-      if (hasArrow(from, to)) continue;
+      if (steps.includes(from) && steps.includes(to)) continue;
       const chain = chains.find((each) => each.at(-1) === from);
       if (chain === undefined) chains.push([from, to]);
       else chain.push(to);

@@ -110,6 +110,22 @@ const layerPriorityOf = ({ kind }: LayerShapes): number =>
   kind === 'control-plane' ? 0 : kind === 'etcd' ? 1 : 2;
 
 /**
+ * Restores the lower lines of a label that the user replaced with only a new name, so that the edit
+ * is just a rename.
+ * @param labels the labels before the edit, by the ID of their shape
+ */
+export function withRestoredLines(
+  shape: FlowchartVertex,
+  labels: ReadonlyMap<string, string>,
+): FlowchartVertex {
+  const { on } = layerPatterns;
+  const { id, label } = shape;
+  const [first = '', ...lines] = (labels.get(id) ?? label).split('\n');
+  if (label.includes('\n') || [id, first, ''].includes(label) || on.test(label)) return shape;
+  return { ...shape, label: [label, ...(on.test(first) ? [first] : []), ...lines].join('\n') };
+}
+
+/**
  * Parses a location line such as `in rack R1`. Without a kind, as in `in Frankfurt`, it is a zone.
  */
 export function parseLocationOrZone(line: string): NamedPlace | undefined {
