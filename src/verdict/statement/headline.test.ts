@@ -232,3 +232,14 @@ it('does not say that no load balancer is left if clients only do not use the ot
     'Fails if lb-1 is lost: clients know only lb-1.',
   );
 });
+
+it('repeats a number if the counts of the losses differ', () => {
+  const zones = ['zone-a', 'zone-a', 'zone-b', 'zone-b', 'zone-c'];
+  const racks = zones.map((_, at) => `rack-${at}`);
+  const design = racks
+    .reduce((builder, rack, at) => builder.domain('rack', rack, zones[at]), topology().zones(3))
+    .stacked(5, { in: racks })
+    .loadBalancers(3, { in: ['rack-0', 'rack-2', 'rack-4'] })
+    .vip('10.0.0.100');
+  expect(sentenceOf(design.build())).toContain('any two hosts, two racks or one zone');
+});
