@@ -132,7 +132,7 @@ it('“Give me Mermaid for the README and the firewall table, and waive the audi
   const file = 'docs.json';
   await design(file, { from });
   expect(await call('export', { file, format: 'markdown' })).toMatch(
-    /^```mermaid\nflowchart [^]*```$/,
+    /^```mermaid\n---\ntitle: .*\n---\nflowchart [^]*```$/,
   );
   await call('export', { file, to: 'firewall.md', view: 'connections' });
   expect(read('firewall.md')).toMatch(/^\|.*6443/m);

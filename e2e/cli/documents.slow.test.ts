@@ -220,7 +220,7 @@ it('answers in JSON with the written files, or with the diagram', async () => {
   expect(await answer()).toEqual({
     files: [],
     notes: [],
-    content: expect.stringMatching(/^flowchart /),
+    content: expect.stringMatching(/^---\ntitle: .*\n---\nflowchart /),
   });
 });
 

@@ -44,7 +44,7 @@ export async function drawAndExport(
   await press(buttonNamed(page, 'Copy'));
   await expect(buttonNamed(page, 'Copied')).toBeVisible();
   const text = await designer.mermaid.copied();
-  expect(text).toMatch(/^flowchart [^]*master-1[^]*api-vip/);
+  expect(text).toMatch(/^---\ntitle: .*\n---\nflowchart [^]*master-1[^]*api-vip/);
   expect(text).not.toContain('%% quorate');
 
   await press(page.locator('[data-action=show-files]'));

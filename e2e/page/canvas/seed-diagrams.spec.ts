@@ -18,7 +18,7 @@ async function copiedLines({ mermaid }: DesignerPage): Promise<string[]> {
   return (await mermaid.copy())
     .split('\n')
     .map((line) => line.trim())
-    .filter((line) => !/^(?:acc|quorate-title|class|linkStyle|%%)/.test(line));
+    .filter((line) => !/^(?:acc|class|%%)/.test(line));
 }
 
 /** The names in the order in which the picture shows them, from the left. */
@@ -90,11 +90,11 @@ test('external etcd', async ({ designer }) => {
   await mermaid.drawn('cluster');
   expect(await copiedLines(designer)).toEqual(
     expect.arrayContaining([
-      'subgraph etcd-cluster["etcd: needs 2 of 3"]',
+      'subgraph etcd-cluster["etcd (external): needs 2 of 3"]',
       ...[1, 2, 3].map((n) => `etcd-${n}[(etcd-${n})]:::dbclass`),
-      'api-vip -->|one is active| layer-balancers',
-      'layer-balancers -->|all masters| layer-masters',
-      'layer-masters -->|"external: all members"| etcd-cluster',
+      'api-vip -->|held by one of these| layer-balancers',
+      'layer-balancers -->|to any master| layer-masters',
+      'layer-masters -->|each API server uses all etcd members| etcd-cluster',
     ]),
   );
 });

@@ -172,7 +172,7 @@ test('a document is the page with its picture, and the firewall table is CSV', a
   expect(page.suggestedFilename()).toBe('Three-masters-in-three-zones.md');
   const text = (await bytesOf(page)).toString();
   expect(text).toContain('| master-2 | 10.0.0.29 |');
-  expect(text).toContain('```mermaid\nflowchart TD');
+  expect(text).toMatch(/```mermaid\n(?:---\ntitle: .*\n---\n)?flowchart TD/);
   expect(text).not.toContain('http://');
   const table = await dialog.download('firewall');
   expect(table.suggestedFilename()).toBe('Three-masters-in-three-zones-connections.csv');
