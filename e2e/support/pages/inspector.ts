@@ -90,6 +90,8 @@ export class InspectorDriver {
     const choice =
       'value' in option ? propertyOf(owner, name)?.choices?.[option.value]?.label : option.name;
     const names = languages.map((language) => translateLabel(choice ?? '', language));
-    await this.#page.getByRole('option', { name: new RegExp(`^(${names.join('|')})`) }).click();
+    // “Stacked” comes before “Stacked with a witness”, which begins alike.
+    const options = this.#page.getByRole('option', { name: new RegExp(`^(${names.join('|')})`) });
+    await options.first().click();
   }
 }
