@@ -33,10 +33,10 @@ test.beforeEach(async ({ designer }) => {
 test('each chooser returns to an option after an edit and a reload', async ({ designer, page }) => {
   const first = await designer.topology();
   await word(designer, 'External etcd').click();
-  await expect(option(page, 'Stacked')).toHaveAccessibleDescription(
+  await expect(option(page, 'Stacked on')).toHaveAccessibleDescription(
     /Loses requests.* Removes the hosts etcd-1, etcd-2, etcd-3\. You can switch back later\.$/,
   );
-  await option(page, 'Stacked').click();
+  await option(page, 'Stacked on').click();
   await expect(designer.toast('Removed the hosts etcd-1, etcd-2, etcd-3.')).toBeVisible();
   await word(designer, 'kubeadm').click();
   await expect(option(page, 'kubeasz')).toHaveAccessibleDescription(/Changes Kubernetes from/);
