@@ -69,7 +69,7 @@ test('a list gives its names and addresses to the hosts of a template', async ({
   await designer.undoButton().click();
   await expect(canvas.shapes('host')).toHaveCount(13);
 
-  await canvas.root.click({ position: { x: 300, y: 15 } });
+  await canvas.root.click({ position: { x: 5, y: 5 } });
   await pasteHosts(page);
   await dialog.getByRole('radio', namedBy('hosts:listUse.add')).click();
   await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 10 })).click();

@@ -1,4 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
+import { indexTopology } from '../../../src/design/graph/topology-index.ts';
+import { describeScenarioStep } from '../../../src/page/store/describe-step.ts';
 import { topology } from '../../../src/testing/topology-builder.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label } from '../../support/labels.ts';
@@ -69,6 +71,11 @@ test('no answer or badge covers the drawing, and no click moves it', async ({ de
     for (const host of ['worker-1', 'worker-2']) await addFailure(canvas.shape('host', host));
     await addFailure(canvas.shape('rack', emptyRack));
     await simulation.ask(sites[0], 'Shift');
+    await expectSteady();
+    // The room is that of a cut link's answer, and only several sides need more.
+    await simulation.strip.getByRole('button', { name: /^Link / }).click({ modifiers: ['Shift'] });
+    const isolate = describeScenarioStep(indexTopology(design), { action: 'cut', targets: ['c1'] });
+    await simulation.choose(canvas.shape('rack', 'c1'), isolate);
     await expect(words).toHaveAttribute('data-compact');
     await expectSteady();
   });
