@@ -175,7 +175,7 @@ it('“Put diagrams into your docs” shows the Mermaid text, and keeps a pictur
     ['zh', 'diagrams.zh-CN'],
   )) {
     const drawn = typed([`quorate render prod.topology.yaml --language ${language}`]);
-    expect(blocksOf(page, 'mermaid')).toEqual([drawn.slice(drawn.indexOf('flowchart'))]);
+    expect(blocksOf(page, 'mermaid')).toEqual([drawn.slice(drawn.indexOf('---\ntitle:'))]);
   }
   const [, picture = ''] = /\]\((.+\.svg)\)/.exec(read('docs/architecture.md')) ?? [];
   expect(read(`docs/${picture}`)).toContain('cp-1');

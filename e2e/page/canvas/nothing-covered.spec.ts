@@ -72,10 +72,15 @@ test('no answer or badge covers the drawing, and no click moves it', async ({ de
     await addFailure(canvas.shape('rack', emptyRack));
     await simulation.ask(sites[0], 'Shift');
     await expectSteady();
-    // The room is that of a cut link's answer, and only several sides need more.
+    // The room is that of a cut link's answer. Only the answer for many sides needs more.
+    await simulation.press('reset');
+    for (const rack of ['a1', 'a2', 'b1', 'c1']) {
+      const step = describeScenarioStep(indexTopology(design), { action: 'cut', targets: [rack] });
+      await simulation.choose(canvas.shape('rack', rack), step);
+    }
+    for (const host of ['worker-1', 'worker-2']) await addFailure(canvas.shape('host', host));
+    await addFailure(canvas.shape('rack', emptyRack));
     await simulation.strip.getByRole('button', { name: /^Link / }).click({ modifiers: ['Shift'] });
-    const isolate = describeScenarioStep(indexTopology(design), { action: 'cut', targets: ['c1'] });
-    await simulation.choose(canvas.shape('rack', 'c1'), isolate);
     await expect(words).toHaveAttribute('data-compact');
     await expectSteady();
   });
