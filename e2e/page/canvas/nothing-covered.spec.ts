@@ -74,10 +74,12 @@ test('no answer or badge covers the drawing, and no click moves it', async ({ de
     await expectSteady();
     // The room is that of a cut link's answer. Only the answer for many sides needs more.
     await simulation.press('reset');
-    for (const rack of ['a1', 'a2', 'b1', 'c1']) {
-      const step = describeScenarioStep(indexTopology(design), { action: 'cut', targets: [rack] });
-      await simulation.choose(canvas.shape('rack', rack), step);
-    }
+    const isolate = async (level: 'rack' | 'zone', name: string): Promise<void> => {
+      const step = describeScenarioStep(indexTopology(design), { action: 'cut', targets: [name] });
+      await simulation.choose(canvas.shape(level, name), step);
+    };
+    for (const rack of ['a1', 'a2', 'b1', 'c1']) await isolate('rack', rack);
+    for (const site of sites) await isolate('zone', site);
     for (const host of ['worker-1', 'worker-2']) await addFailure(canvas.shape('host', host));
     await addFailure(canvas.shape('rack', emptyRack));
     await simulation.strip.getByRole('button', { name: /^Link / }).click({ modifiers: ['Shift'] });
