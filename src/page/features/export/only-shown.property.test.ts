@@ -20,7 +20,7 @@ import { downloadDesignDocument } from './downloads.ts';
 
 vi.mock('../../platform/browser/files.ts');
 vi.mock('../../platform/drawing/svg-to-png.ts', () => ({
-  svgToPng: async () => ({ ok: true, png: new Blob([]) }),
+  svgToPng: async () => ({ ok: true, png: new Blob([]), notes: [] }),
 }));
 vi.mock('../../platform/jobs/client.ts', () => ({
   runJob: async (_: string, { topology }: { topology: Topology }) =>
