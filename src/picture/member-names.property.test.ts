@@ -39,9 +39,9 @@ function drawingsOf(index: TopologyIndex, member: string): string[] {
     ...slides.map((told) =>
       svgMarkup(slidePicture(index, told, { number: 1, of: 1, design: '' }, options)),
     ),
-    ...diagrams.flatMap(({ diagram, summary }) => [
+    ...diagrams.flatMap(({ diagram }) => [
       diagram.text,
-      JSON.stringify(summary),
+      diagram.description,
       ...diagram.notes.map((each) => renderMessage(each, 'en')),
     ]),
   ];

@@ -63,6 +63,7 @@ it.each([
   ['canvas', ['svg', 'html', 'png', 'pdf', 'drawio', 'md'], 4],
   ['canvas --no-title --no-legend', ['svg', 'html', 'png', 'pdf', 'drawio', 'md'], 2],
   ['cluster', ['svg', 'html', 'png', 'pdf'], 1],
+  ['load-balancing', ['svg', 'html', 'pdf'], 1],
   ['cluster --no-title', ['svg', 'html', 'pdf'], 1],
 ])(
   'puts no value into a picture of %s that it does not show',

@@ -19,8 +19,6 @@ export interface CarriedDesign {
 export interface DocJob {
   /** Description of the picture, free text. */
   readonly title: string;
-  /** Alternative text: the view's title, and one sentence that counts the design's components. */
-  readonly summary: { readonly title: string; readonly text: string };
   readonly diagram: Diagram;
   readonly language: Language;
   readonly theme: PictureTheme;

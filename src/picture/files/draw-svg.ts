@@ -5,13 +5,13 @@ import type { PaintTheme } from './grounds.ts';
 
 /** Draws the complete SVG of a job in `theme`, which overrides `job.theme`. */
 export async function drawSvg(
-  { diagram, title, summary, carried }: DocJob,
+  { diagram, title, carried }: DocJob,
   theme: PictureTheme,
 ): Promise<string> {
   const themes: readonly PaintTheme[] = theme === 'both' ? ['light', 'dark'] : [theme];
   const drawn: Partial<Record<PaintTheme, string>> = {};
   for (const each of themes) drawn[each] = await drawMermaid(diagram.text, each);
-  return finishSvg({ drawn, title, description: summary.text, carried: carried?.word });
+  return finishSvg({ drawn, title, description: diagram.description, carried: carried?.word });
 }
 
 /** Returns the theme for formats that have only one. `both` becomes light. */

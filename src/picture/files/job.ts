@@ -1,5 +1,4 @@
 import { drawView, viewOf } from '../mermaid/registry.ts';
-import { describeDiagram } from '../mermaid/drawing.ts';
 import { captionOf } from './drawn/caption.ts';
 import { viewOptions, type AskedOptions } from '../mermaid/view-options.ts';
 import { carriedDrawingOf } from '../mermaid/design-comment.ts';
@@ -42,15 +41,11 @@ export function prepareMermaidExport(
   const options = viewOptions(index, viewOf(view), asked);
   const { language } = options;
   const titled = { ...options, caption: noTitle ? undefined : captionOf(index, { language }) };
-  const { shownText, withShownTexts } = shownDesign(index, options.addresses !== 'none');
+  const { shownText } = shownDesign(index, options.addresses !== 'none');
   const title = viewOf(view).titleOf?.(options) ?? viewOf(view).title;
   const viewTitle = inLanguage(title, language);
   return {
     title: noTitle ? viewTitle : `${shownText(topology.metadata.name)} · ${viewTitle}`,
-    summary: describeDiagram(index, title, {
-      ...options,
-      caption: titled.caption && withShownTexts(titled.caption),
-    }),
     diagram: drawView(index, view, titled),
     language,
     theme: theme ?? topology.views[view]?.theme ?? readerTheme,

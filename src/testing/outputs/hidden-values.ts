@@ -82,7 +82,8 @@ export function drawnSvgTexts(svg: string): string {
 /** The labels of a Mermaid text, without its ids, comments and texts for screen readers. */
 export function drawnMermaidLabels(text: string): string {
   const code = text.replace(/^\s*(?:%%|acc(?:Title|Descr)).*$/gm, '');
-  return code.match(/"[^"]*"|[[(|][^"\n[\]()|]+[\])|]/g)?.join('\n') ?? '';
+  // A shape without brackets, as in `lb-1:::heading`, shows its id.
+  return code.match(/"[^"]*"|[[(|][^"\n[\]()|]+[\])|]|^ *[\w-]+(?=:::)/gm)?.join('\n') ?? '';
 }
 
 /** The bytes as text, and all that is packed in them: base64, hexadecimal UTF-16, deflate and zlib. */

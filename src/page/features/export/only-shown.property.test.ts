@@ -86,7 +86,10 @@ it('copies an unapplied Mermaid draft only in its panel', async () => {
   vi.stubGlobal('removeEventListener', () => undefined);
   const workspace = workspaceOf((await fc.sample(designs, { numRuns: 1 }))[0]!);
   const present = mermaidToCopy(workspace, 'design');
-  const draft = { text: 'flowchart TD\nold', drawn: { text: '', shapes: new Map(), notes: [] } };
+  const draft = {
+    text: 'flowchart TD\nold',
+    drawn: { text: '', description: '', shapes: new Map(), notes: [] },
+  };
   mermaidWork.setState({ one: { drafts: { cluster: draft } } });
   expect(mermaidToCopy(workspace, 'design')).toBe(present);
   expect(mermaidToCopy(workspace, 'panel')).toBe(draft.text);

@@ -36,5 +36,7 @@ describe('countBoxes', () => {
 
 it.each(['LR', 'TD'] as const)('finds the direction %s below a title', (direction) => {
   const text = printMermaidFlowchart({ title: 'flowchart LR', direction, statements: [] });
-  expect(flowchartDirectionOf({ text, shapes: new Map(), notes: [] })).toBe(direction);
+  expect(flowchartDirectionOf({ text, description: '', shapes: new Map(), notes: [] })).toBe(
+    direction,
+  );
 });

@@ -19,7 +19,11 @@ export const pdfFormat: DocFormat = {
   async write(job) {
     const picture = parseSvg(await drawSvg({ ...job, carried: undefined }, lightOrDark(job.theme)));
     if (picture === undefined) throw new PictureError(message(texts.unread));
-    const { content, notes } = await writePdf({ ...job, picture, description: job.summary.text });
+    const { content, notes } = await writePdf({
+      ...job,
+      picture,
+      description: job.diagram.description,
+    });
     return { content, notes: [...job.diagram.notes, ...notes] };
   },
 };
