@@ -56,9 +56,9 @@ it('shows the same hosts and the same verdict in picture and Mermaid, and no exa
       const { sentence, colour } = judge(index);
       expect(caption.verdict).toContain(renderMessage(sentence, language));
       expect(descriptionOf(picture)).toContain(caption.verdict);
-      const [, title = '', look] = /^quorate-title\["(.*)"\]:::(\w+)$/m.exec(text) ?? [];
-      const words = quotedLabel(`${caption.heading}:\n${caption.verdict}`).slice(1, -1);
-      expect(title.replaceAll('<br/>', ' ')).toBe(words.replace('<br/>', ' '));
+      expect(text).toContain(`\ntitle: "${caption.heading} · Cluster`);
+      const [, label = '', look] = /^quorate-verdict\["(.*)"\]:::(\w+)$/m.exec(text) ?? [];
+      expect(label.replaceAll('<br/>', ' ')).toBe(quotedLabel(caption.verdict).slice(1, -1));
       expect(look).toBe(colour);
 
       const printed = new Set((svgMarkup(picture) + text).match(/[\d.]{7,}/g));

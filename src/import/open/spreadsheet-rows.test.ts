@@ -163,7 +163,7 @@ it('keeps the mark of a shifted cell until all hosts are pasted again', () => {
   const listWith = (gap: string): string => rows.map((cells) => cells.join(gap)).join('\n');
   const design = designFromPastedHosts(listWith(' '));
   const marksAfter = (text: string) =>
-    pasteHostList(design, text).checks.leftOut?.map(({ kind }) => kind);
+    pasteHostList(design, text).checks.leftOut?.map(({ kind }) => kind) ?? [];
   expect(marksAfter('name;role;zone\nnode-1;worker;R1')).toContain('guessed-apart');
   expect(marksAfter(`name;ip;role;zone\n${listWith(';')}`)).not.toContain('guessed-apart');
 });
