@@ -33,7 +33,9 @@ import {
   type Topology,
   type TopologyElement,
 } from '../model/topology.ts';
+import { serviceWithId } from '../services/services.ts';
 import { deviceChanges } from './describe-devices.ts';
+import { serviceChanges } from './describe-services.ts';
 import type {
   DiffKind,
   ElementChange,
@@ -257,7 +259,7 @@ export class DiffDescriber {
   }
 
   /**
-   * Describes one changed property. A list of devices or of kept kubeadm fields gives one entry per
+   * Describes one changed property. A list of devices, services or kept kubeadm fields gives one entry per
    * changed item.
    */
   describeProperty(owner: string, change: FieldChange, element?: string): readonly ValueChange[] {
@@ -266,6 +268,12 @@ export class DiffDescriber {
         if (id === undefined) return texts.nowhere;
         return nameOf(side === 'before' ? this.#before : this.#after, id);
       });
+      if (told.length > 0) return told;
+    }
+    if (owner === 'network' && change.field === 'services') {
+      const told = serviceChanges(maskedChange(change), (side, id) =>
+        Boolean(serviceWithId(side === 'before' ? this.#before : this.#after, id)),
+      );
       if (told.length > 0) return told;
     }
     if (change.field === 'placeholders') return [this.#describeField('host', change)];
