@@ -13,6 +13,7 @@ import {
   type Property,
   type PropertyOwner,
 } from '../design/model/properties/registry.ts';
+import { isExampleName } from '../design/model/provenance/placeholders.ts';
 import type { Topology } from '../design/model/topology.ts';
 
 /**
@@ -108,7 +109,7 @@ function collectDeclaredProperties(
     const byValue = new Map<string, string[]>();
     for (const element of elements) {
       const value = propertyValueLabel(property, element[key], language);
-      if (value === undefined) continue;
+      if (value === undefined || isExampleName(value)) continue;
       const names = byValue.get(value) ?? [];
       byValue.set(value, names);
       if (typeof element['name'] === 'string' && element['name'] !== '')

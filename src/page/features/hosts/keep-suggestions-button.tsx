@@ -1,9 +1,9 @@
 import type { ReactNode, Ref } from 'react';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useTopologyIndex } from '../../platform/react/workspace.tsx';
+import { useTopologyIndex, useWorkspace } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';
-import { planKeepSuggestions, suggestionsIn } from './suggestions.ts';
+import { keptNamesNotice, planKeepSuggestions, suggestionsIn } from './suggestions.ts';
 import { texts } from './texts.ts';
 
 interface KeepSuggestionsProps {
@@ -16,9 +16,14 @@ export function KeepSuggestionsButton({ ref, onKept }: KeepSuggestionsProps): Re
   const t = useTexts(texts);
   const index = useTopologyIndex();
   const edit = useEdit();
+  const { session } = useWorkspace();
   if (suggestionsIn(index).length === 0) return null;
   const keep = (): void => {
-    if (edit(planKeepSuggestions(index)).ok) onKept();
+    if (!edit(planKeepSuggestions(index)).ok) return;
+    // Enter leads to this button, so it can be pressed before the user has looked at the names.
+    const notice = keptNamesNotice(index);
+    if (notice) session.getState().notify('info', notice);
+    onKept();
   };
   return (
     <Button ref={ref} variant="primary" onClick={keep}>

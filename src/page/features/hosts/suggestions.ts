@@ -3,7 +3,9 @@ import type { Command } from '../../../design/commands/command.ts';
 import { planConfirmValue } from '../../../design/commands/document/confirm-value.ts';
 import { suggestedAddressRows } from '../../../design/commands/series/typed-network.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { message } from '../../../design/model/message.ts';
+import { message, type Message } from '../../../design/model/message.ts';
+import { truncateList } from '../../../design/model/provenance/left-out.ts';
+import { isNeutralName } from '../../../design/model/provenance/suggested-names.ts';
 import { memoizeWeak } from '../../../design/model/utils/memoize.ts';
 import type { OpenValue } from '../../../design/site/open-values.ts';
 
@@ -19,6 +21,17 @@ export const suggestionsIn = memoizeWeak((index: TopologyIndex): readonly OpenVa
       : planConfirmValue(topology, open) !== undefined,
   );
 });
+
+/** Lists the generic names, such as `zone-a`, that {@link planKeepSuggestions} keeps. Undefined if there are none. */
+export function keptNamesNotice(index: TopologyIndex): Message | undefined {
+  const names = suggestionsIn(index).flatMap(({ what, example = '' }) =>
+    what === 'name' && isNeutralName(example) ? example : [],
+  );
+  const text = {
+    en: 'Kept {count|the name|the names} {names}. The files will use {count|it|them}.',
+  };
+  return names[0] ? message(text, { count: names.length, names: truncateList(names) }) : undefined;
+}
 
 /** Returns the edit that makes all of {@link suggestionsIn} the user's own values. */
 export function planKeepSuggestions(index: TopologyIndex): Command {
