@@ -1,5 +1,10 @@
+import { isServiceHost } from '../../design/graph/cluster-part.ts';
 import { applyPatch } from '../../design/commands/support/patch-elements.ts';
-import { domainChain, indexTopology } from '../../design/graph/topology-index.ts';
+import {
+  domainChain,
+  indexTopology,
+  type TopologyIndex,
+} from '../../design/graph/topology-index.ts';
 import type {
   Cluster,
   Component,
@@ -33,7 +38,7 @@ export function withMetadataChanges(now: Topology, goal: Topology): Topology {
       ...goal.failureDomains,
       ...now.failureDomains.filter(({ id }) => !places.has(id)),
     ],
-    hosts: now.hosts.map((host) => {
+    hosts: withTargetServiceHosts(now, index).map((host) => {
       const wanted = hosts.get(host.id) ?? host;
       const { failureDomain } = host;
       // Adopts the target's location if it only adds detail: the host had none, or is now in a rack
@@ -51,6 +56,20 @@ export function withMetadataChanges(now: Topology, goal: Topology): Topology {
     ),
     links: now.links,
   };
+}
+
+/** Adds, moves and removes the hosts that only run a service, because no step installs them. */
+function withTargetServiceHosts(now: Topology, goal: TopologyIndex): Host[] {
+  const running = indexTopology(now);
+  const updated = now.hosts.flatMap((host) => {
+    const wanted = goal.hosts.get(host.id);
+    if (!isServiceHost(running, host)) return host;
+    return wanted === undefined ? [] : isServiceHost(goal, wanted) ? wanted : host;
+  });
+  const added = goal.topology.hosts.filter(
+    (host) => !running.hosts.has(host.id) && isServiceHost(goal, host),
+  );
+  return [...updated, ...added];
 }
 
 /**

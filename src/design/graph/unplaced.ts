@@ -1,3 +1,4 @@
+import { clusterPartOf } from './cluster-part.ts';
 import { memoizeWeak } from '../model/utils/memoize.ts';
 import type { FailureDomain, FailureDomainKind, Host } from '../model/topology.ts';
 import { findUnknownFact } from '../model/provenance/unknown-facts.ts';
@@ -21,7 +22,9 @@ export interface Unplaced {
  * Lists each host once for every kind of location that it is not assigned to, outermost kind first.
  */
 export const unplacedHosts = memoizeWeak((index: TopologyIndex): readonly Unplaced[] => {
-  const kinds = outermostFirst.filter((kind) => domainsOfKind(index, kind).length > 0);
+  const kinds = outermostFirst.filter(
+    (kind) => domainsOfKind(clusterPartOf(index), kind).length > 0,
+  );
   // Skip load balancers that an import only assumed. The user is first asked whether they exist.
   const real = apiComponents(index).filter(
     ({ id }) => !findUnknownFact(index.topology, 'invented', id),
@@ -47,7 +50,8 @@ export function hostsLackingLocation(
 }
 
 /** The only region, if it has every zone. A host whose zone is unknown counts as inside it. */
-export function regionOfAllZones(index: TopologyIndex): FailureDomain | undefined {
+export function regionOfAllZones(design: TopologyIndex): FailureDomain | undefined {
+  const index = clusterPartOf(design);
   const [region, another] = domainsOfKind(index, 'region');
   const zones = domainsOfKind(index, 'zone');
   const hasAll = zones.length > 0 && zones.every(({ parent }) => parent === region?.id);

@@ -1,3 +1,4 @@
+import { clusterPartOf } from '../../design/graph/cluster-part.ts';
 import type { DesignDraft } from '../../design/commands/draft.ts';
 import { allHostsInDomain, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { zonesThatNeedLinks } from '../../design/graph/zone-links.ts';
@@ -28,7 +29,8 @@ export function smallestZoneAmong(
   index: TopologyIndex,
   zones: readonly FailureDomain[],
 ): FailureDomain | undefined {
-  const sizeOf = ({ id }: FailureDomain): number => allHostsInDomain(index, id).length;
+  const sizeOf = ({ id }: FailureDomain): number =>
+    allHostsInDomain(clusterPartOf(index), id).length;
   return zones.toSorted((a, b) => sizeOf(b) - sizeOf(a)).at(-1);
 }
 

@@ -1,4 +1,5 @@
 /** This file tells what a design specifies about the network between its locations. */
+import { clusterPartOf } from '../../design/graph/cluster-part.ts';
 import { movesByLayer2, sitesOfDevices } from '../../design/graph/device-cards.ts';
 import { shareLayer2 } from '../../design/graph/segments.ts';
 import { indexWithoutAssumptions } from '../../design/graph/stated.ts';
@@ -45,7 +46,7 @@ function namesOf(sites: readonly FailureDomain[]) {
 
 /** The needs of a design. Those that it has not specified are open questions instead. */
 export function networkNeedsOf(design: TopologyIndex): readonly NetworkNeed[] {
-  return [...vlanNeedsOf(indexWithoutAssumptions(design)), ...linkNeedsOf(design)];
+  return [...vlanNeedsOf(clusterPartOf(indexWithoutAssumptions(design))), ...linkNeedsOf(design)];
 }
 
 /** One need for each set of locations between which an address must fail over by ARP. */
