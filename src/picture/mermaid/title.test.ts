@@ -47,3 +47,13 @@ it('does not draw an accepted loss green', () => {
   expect(drawnVerdict(accepted)).toBe('other');
   expect(drawnVerdict(templateById('stacked-3-zones')!.build())).toBe('green');
 });
+
+it('names hosts in the caption as their shapes do', () => {
+  const design = topology().stacked(2).kubeVip('10.0.0.100').build();
+  for (const host of design.hosts) host.name += '.corp.example';
+  const verdict = 'Fails if master-1.corp.example is lost. Needs api.corp.example.';
+  const options = { language: 'en', components: false, caption: { heading: '', verdict } } as const;
+  const { text } = drawViewWithPanelOptions(indexTopology(design), 'cluster', options);
+  expect(text.match(/Fails if master-1 is lost/g)).toHaveLength(2);
+  expect(text).toContain('api.corp.example');
+});

@@ -207,3 +207,15 @@ describe('many masters', () => {
     expect(mermaidLinesOf(design, 'traffic').join()).not.toContain('subgraph layer-masters');
   });
 });
+
+it.each([
+  ['cluster', { detail: 'roles' }],
+  ['cluster', { detail: 'components' }],
+  ['failure-domains', { columns: true }],
+] as const)('says in %s %o that a load balancer does not cross zones', (view, options) => {
+  const design = templateById('cloud-3-zones')!.build();
+  Object.assign(design.endpoints[0]!, { provider: 'aws', crossZone: false });
+  const { text } = drawView(indexTopology(design), view, options);
+  expect(text).not.toContain('any master');
+  expect(text).toContain('to masters in the same zone');
+});
