@@ -1,4 +1,4 @@
-import { hasWeakCaption } from '../../picture/mermaid/title.ts';
+import { verdictInTitle } from '../../picture/mermaid/title.ts';
 import { unnamedImportName } from '../../design/model/blank-topology.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { mermaidBlocks, type CodeBlock } from '../markdown-blocks.ts';
@@ -62,7 +62,7 @@ async function importDiagramBlock(
     return { title, line, result: { ok: false, failure }, isUnrelated: parsed.isOtherType };
   }
   const named = parsed.title ?? (heading === '' ? designNameOfFile(file) : heading);
-  const flowchart = { ...parsed.flowchart, hasWeakCaption: hasWeakCaption(block.text) };
+  const flowchart = { ...parsed.flowchart, hasWeakCaption: verdictInTitle(block.text) !== 'green' };
   const drawing = { flowchart, name: named.slice(0, 200) };
   const shown = parsed.title === undefined ? title : `${file} · ${drawing.name}`;
   return { ...importParsedDiagram(drawing, line, corrections), title: shown, line };

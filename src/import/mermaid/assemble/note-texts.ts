@@ -3,7 +3,7 @@ import { localizedTexts } from '../../../design/model/message.ts';
 /** The import notes for a diagram: assumptions, missing values and unrecognised parts. */
 export const noteTexts = localizedTexts({
   pathNotRead:
-    'Only the hosts and their locations were read, not the request path. Add the API endpoint and the links, and check the load balancers’ software, or import the view “Cluster”.',
+    'Only the hosts and their locations were read, not the request path. Check the API endpoint, the links and the load balancers’ software, or import the view “Cluster”.',
   vipAddress: 'The diagram has no address for VIP {name}. Enter it.',
   vipAssumed: 'The diagram has no VIP for {members}. {name} is assumed.',
   kubeVipAssumed: 'VIP {name} points directly to masters, so kube-vip is assumed.',

@@ -1,9 +1,9 @@
 import type { FactId } from '../../../design/model/provenance/unknown-facts.ts';
-import { endpointKindHas, hasHolders } from '../../../design/model/schema/endpoint-traits.ts';
+import { hasHolders } from '../../../design/model/schema/endpoint-traits.ts';
 import type { ComponentKind, Topology } from '../../../design/model/topology.ts';
 import { recordUnknownFacts } from '../../unknown.ts';
 import { statedFactsOf } from '../simplify/drawing.ts';
-import { isLayerDrawnAsOneShape, type DiagramPart } from './parts.ts';
+import { isLayerDrawnAsOneShape } from './parts.ts';
 import type { Recognised } from './recognised.ts';
 
 /** Settings that no diagram contains. */
@@ -11,12 +11,12 @@ const neverDrawn = ['kubernetes-version', 'pod-network', 'service-network'] as c
 
 /**
  * Records each fact that the diagram does not show as unknown.
- * @param ids the id in `topology` of each part
+ * @param assumed ids of the load balancers whose links no line shows
  */
 export function withUndrawnFacts(
   topology: Topology,
   recognised: Recognised,
-  ids: ReadonlyMap<DiagramPart, string>,
+  assumed: readonly string[],
 ): Topology {
   const unknown = [
     ...neverDrawn,
@@ -26,9 +26,7 @@ export function withUndrawnFacts(
   const vips = topology.endpoints
     .filter((each) => hasHolders(each) && each.address === '')
     .map(({ id }) => ({ fact: 'vip-address', element: id }) as const);
-  const invented = recognised.assumed
-    .filter(({ kind }) => !endpointKindHas(kind, 'holders'))
-    .map((part) => ({ fact: 'invented', element: ids.get(part) ?? '' }) as const);
+  const invented = assumed.map((element) => ({ fact: 'invented', element }) as const);
   return recordUnknownFacts(topology, unknown, [...vips, ...invented]);
 }
 

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../design/model/utils/group-by.ts';
-import { kindWords, summaryPrefix } from '../../../picture/mermaid/words.ts';
+import { apiServersId, kindWords, summaryPrefix } from '../../../picture/mermaid/words.ts';
 import type { Flowchart, FlowchartEdge, FlowchartVertex, StatedFacts } from '../../flowchart.ts';
 import { firstLine } from '../shapes/roles.ts';
 import { parseLocationLine } from '../simplify/flowchart-places.ts';
@@ -37,6 +37,14 @@ export function withFactsOfPartialViews(edited: Flowchart, earlier: Flowchart): 
   );
   const vertices = edited.vertices.map((each) => withRestoredLines(each, labels));
   return read({ ...edited, vertices });
+}
+
+/** For an import without the design: reads `3 API servers` as masters, and drops the line below it. */
+export function withCountedMasters(flowchart: Flowchart): Flowchart {
+  const vertices = flowchart.vertices.map((each) =>
+    each.id === apiServersId ? { ...each, label: each.label.replace(/\D[^]*/, ' masters') } : each,
+  );
+  return { ...flowchart, vertices };
 }
 
 /** Dissolves frames that are no locations, and shortens a title such as `rack H1` to the name. */

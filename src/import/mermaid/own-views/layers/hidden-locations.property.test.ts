@@ -69,7 +69,7 @@ it('survives no more than the design without a question, whichever locations a t
     fc.property(nested, details, fc.boolean(), async (design, detail, isTitled) => {
       const own = judge(indexTopology(design));
       const read = await importedVerdict(design, detail, isTitled);
-      expect(isTitled && own.colour !== 'green' && read.colour === 'green').toBe(false);
+      expect(own.colour !== 'green' && read.colour === 'green').toBe(false);
       fc.pre(own.fatal.length > 0);
       count(design);
       const asks = read.facts.some(({ fact }) => fact === 'zones' || fact === 'location');
@@ -77,24 +77,4 @@ it('survives no more than the design without a question, whichever locations a t
     }),
     { seed: 1, numRuns: 80 },
   );
-});
-
-it('asks for a confirmation if only the caption shows that a design is not green', async () => {
-  const racks = ['r1', 'r2', 'r3'];
-  const built = topology();
-  for (const rack of racks) built.domain('rack', rack);
-  const design = built.stacked(3, { in: racks }).kubeVip('10.0.0.100').build();
-  expect((await importedVerdict(design, 'roles', true)).colour).toBe('green');
-  const onOneArray: Topology = {
-    ...design,
-    failureDomains: [
-      ...design.failureDomains,
-      { id: 'san', kind: 'storage', name: 'san', redundant: false },
-    ],
-    hosts: design.hosts.map((each) => ({ ...each, storage: 'san' })),
-  };
-  expect(await importedVerdict(onOneArray, 'roles', true)).toMatchObject({
-    colour: 'amber',
-    facts: [{ fact: 'left-out' }],
-  });
 });
