@@ -58,3 +58,12 @@ it.each([
   const after = runCommands(before, { type: 'rename', id: 'host-m1', name });
   expect(changedClusterWord(before, after)).toEqual(word);
 });
+
+it('replaces a word with digits, but not the start of a longer number', () => {
+  const design = production('s3://dc1/dc12/k8s01');
+  const afterReplacing = (from: string): string[] =>
+    planReplaceWord(indexTopology(design), { from, to: 'x' }).changes.map(({ after }) => after);
+  expect(afterReplacing('k8s')).toEqual(['x-prd.preprd.test', 's3://dc1/dc12/x01']);
+  expect(afterReplacing('dc1')).toEqual(['s3://x/dc12/k8s01']);
+  expect(afterReplacing('.*')).toEqual([]);
+});

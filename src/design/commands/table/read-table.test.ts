@@ -17,6 +17,10 @@ import {
 const empty = topology().build();
 
 describe('reading a table', () => {
+  it('blames the rows, not the columns, of a very long list', () => {
+    expect(() => parsePastedTable('wk-1,worker,10.0.0.1\n'.repeat(60_000))).toThrow(/2,?000 rows/);
+  });
+
   it.each(
     [componentKindNames, failureDomainKindNames, endpointKindNames]
       .flatMap(Object.entries<Localized>)
