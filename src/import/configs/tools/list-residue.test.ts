@@ -69,7 +69,7 @@ it.each([
   ].map((racks) => listWith({ racks })),
   listWith({ names: 'osl-cp1|ber-cp1|tro-cp1', racks: 'Oslo|Bergen|Trondheim' }),
   withColumn('OS', 'Debian 12', 'Debian 12', 'Debian 13'),
-  withColumn('VLAN', '120', '120', '408'),
+  withColumn('VLAN', '120', '120', '120'),
   withColumn('Status', 'active', 'Running', ''),
   withColumn('Notes', '', '', ''),
   `Production cluster\n\n${listWith()}`,

@@ -1,3 +1,4 @@
+import { vlanSplitOf } from '../../../../design/graph/vip-vlans.ts';
 import { vipOutsideSubnet } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnVirtualIp } from '../../support/rule-on.ts';
@@ -10,7 +11,7 @@ import { unusedVipAddressFix } from '../../support/virtual-ips.ts';
  */
 export const rule = ruleOnVirtualIp({
   id: 'lb/vip-subnet',
-  asksFront: ['apart'],
+  asksFront: ['apart', 'vlans'],
   severity: 'error',
   title: 'VIP outside its members’ subnet',
   says: {
@@ -20,6 +21,8 @@ export const rule = ruleOnVirtualIp({
       '{address} of “{endpoint}” is not in the subnet of {hosts}. No subnet is set, so {subnet} is assumed.',
     apart:
       'The members of “{endpoint}” are in different subnets. Whatever its address is, it cannot move to {hosts}.',
+    vlans:
+      'The members of “{endpoint}” are on different VLANs ({ids}), so it cannot fail over to {hosts}.',
   },
   why: 'VRRP and gratuitous ARP work only within one layer-2 segment. In another subnet, a host can hold the VIP, but no router sends packets to it.',
   remedy:
@@ -27,9 +30,12 @@ export const rule = ruleOnVirtualIp({
   remedies: {
     apart:
       'Use an endpoint that needs no common subnet: a DNS name, your own load balancer, or a proxy on each node.',
+    vlans: 'Put these hosts on one VLAN, or use a DNS name or your own load balancer.',
   },
   field: 'address',
   references: [references.kubeadmConsiderations, references.vrrp],
   wrong: vipOutsideSubnet,
-  fix: unusedVipAddressFix,
+  // Another address does not join two VLANs.
+  fix: (vip, context) =>
+    vlanSplitOf(context.index, vip) ? undefined : unusedVipAddressFix(vip, context),
 });
