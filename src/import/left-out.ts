@@ -13,12 +13,13 @@ export function withLeftOut(topology: Topology, more: readonly LeftOut[]): Topol
   if (more.length === 0) return topology;
   const all: StoredLeftOut[] = [...(topology.checks.leftOut ?? []), ...more];
   const entries = new Map(
-    all.map(({ kind, place, about, possiblePassword }) => [
+    all.map(({ kind, place, about, readAs, possiblePassword }) => [
       JSON.stringify([kind, place, about]),
       {
         kind,
         place: place.slice(-limits.name),
         ...(about !== undefined && { about: about.slice(0, 100) }),
+        ...(readAs !== undefined && { readAs: readAs.slice(0, 100) }),
         ...(possiblePassword !== undefined && { possiblePassword }),
       },
     ]),

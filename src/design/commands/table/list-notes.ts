@@ -28,3 +28,12 @@ export function splitSentences(text: string): string {
     isSentence(line) ? line.replace(/\. (?=\p{Lu}|[a-z][\w-]{0,40}\d)/gu, '.\n') : line,
   );
 }
+
+const sharedMachine =
+  /\b(?:on (?!prem)\S|inside|hosted|shar(?:ed?|es|ing)|same|single|nested|all.in.one|one (?:\w+ )?(?:server|host|machine|box|pc))|同一|单机|一台|共用/i;
+const hostState =
+  /\b(?:dead|broken|faulty|failed|down|off|offline|planned|ordered|retired|decommissioned|spare|not (?:yet|in use|built))\b|故障|下线|停用|计划/i;
+
+/** Whether free text may say that hosts share a machine, or that one is not in service. */
+export const isRemarkOnHosts = (text: string): boolean =>
+  sharedMachine.test(text) || hostState.test(text);

@@ -1,7 +1,7 @@
 import { groupBy } from '../../model/utils/group-by.ts';
 import type { Table } from './column-fields.ts';
 import { isRoleLabel } from './headings.ts';
-import { isSentence, plainLine } from './list-notes.ts';
+import { isRemarkOnHosts, isSentence, plainLine } from './list-notes.ts';
 import { vipInLine } from './vip-rows.ts';
 import { isTotalLabel, locationInCell, placeFields } from './words.ts';
 
@@ -73,7 +73,7 @@ function hasKnownForm(line: string, at: number, lines: readonly string[]): boole
 
 /**
  * Whether the first line of a list is only a title. It names no host, no address, no kind of location,
- * and none of several locations. Above a list without locations, a sentence may say where the hosts run.
+ * no shared machine or state, and none of several locations. Above a list without locations, a sentence may say where the hosts run.
  */
 function isPlainTitle(line: string, { rows, fields }: Table): boolean {
   const title = ` ${wordsIn(line).join(' ')} `;
@@ -84,6 +84,7 @@ function isPlainTitle(line: string, { rows, fields }: Table): boolean {
   return (
     !(isSentence(plainLine(line)) && (locations.length === 0 || /[.。]\s*$/.test(line))) &&
     !kindOfLocation.test(line) &&
+    !isRemarkOnHosts(line) &&
     !/\d(?:\.\d{1,3}){3}/.test(line) &&
     ![...hosts, ...locations.flat()].some((name) => title.includes(` ${wordsIn(name).join(' ')} `))
   );

@@ -1,4 +1,5 @@
 import { freeName } from '../../model/ids.ts';
+import { parseCidr } from '../../model/network/ip.ts';
 import { componentPrefixes } from '../../model/wording/kind-names.ts';
 import { componentKinds } from '../../model/topology.ts';
 import { hasMasterRole, endsWithDigit, isProgramsColumn, type Table } from './column-fields.ts';
@@ -12,7 +13,7 @@ import { knownRolesIn, storageDevice } from './words.ts';
  * @param vips the VIPs that the text states outside the table
  */
 export function withNormalizedRows(given: Table, vips: readonly StatedVip[] = []): Table {
-  const table = splitMultiHostRows(mergeTickedRoleColumns(given));
+  const table = splitMultiHostRows(mergeTickedRoleColumns(withCidrRowsAsSettings(given)));
   const stated = withProgramRoles(withNamesFromRoles(table));
   const withRoles = withStorageAsWorkers(withServersAsMasters(stated));
   const role = stated.fields.indexOf('role');
@@ -25,6 +26,21 @@ export function withNormalizedRows(given: Table, vips: readonly StatedVip[] = []
     ...(replaced[0] && { writtenRoles: new Map(replaced) }),
     ...withApiVipFirst(withRangesExpanded(withNumberedNames(withVipRows(withRoles, vips)))),
   };
+}
+
+const cidrRowName = /^(pod|service)s? ?(?:cidr|subnet|network|网段)s?$/i;
+
+/** Moves rows such as `Pod CIDR, 10.244.0.0/16` to the settings, if they have no other cell. */
+function withCidrRowsAsSettings(table: Table): Table {
+  const settings: { podSubnets?: string[]; serviceSubnets?: string[] } = {};
+  const rows = table.rows.filter((row) => {
+    const [name = '', cell = '', other] = row.filter(Boolean);
+    const [, kind] = cidrRowName.exec(name) ?? [];
+    const cidr = kind && other === undefined ? parseCidr(cell)?.text : undefined;
+    if (cidr) (settings[/pod/i.test(name) ? 'podSubnets' : 'serviceSubnets'] ??= []).push(cidr);
+    return cidr === undefined;
+  });
+  return rows.length === table.rows.length ? table : { ...table, rows, settings };
 }
 
 /** Merges tick-box columns such as “Master” and “etcd” into one role column. */

@@ -1,5 +1,6 @@
 import { addressesInCell } from '../../../design/commands/table/cell-addresses.ts';
 import { locationKindOfLabel } from '../../../design/commands/table/headings.ts';
+import { isRemarkOnHosts } from '../../../design/commands/table/list-notes.ts';
 import type { ListRow } from '../../../design/commands/table/list-row.ts';
 import { programOf, rolesOfPrograms } from '../../../design/commands/table/programs.ts';
 import {
@@ -18,7 +19,7 @@ const harmlessHeads = new RegExp(
   (?:guest)?(?:os|operatingsystem|distro|distribution|kernel|image|firmware)(?:version|image|release|type|name)?
   containerruntime|runtime|arch|architecture|age|uptime|created
   vlan(?:id|s|name)?|subnet|subnetmask|netmask|mask|prefix|cidr|mtu|mac|macaddress|(?:default)?gateway|gw|dns|dnsservers?|ntp|domain
-  (?:os|root|boot|system|data|etcd)?(?:disks?|ssd|hdd|nvme)(?:size|type|space)?(?:in)?(?:[gt]i?b)?|gpus?|cpumodel|sockets
+  (?:os|root|boot|system|data|etcd)?(?:disks?|ssd|hdd|nvme)(?:size|type|space)?(?:in)?(?:[gt](?:i?b)?)?|gpus?|cpumodel|sockets
   serial(?:no|number)?|sn|assettag|servicetag|model|vendor|manufacturer|instancetype|id|vmid|uuid|no|nr
   owner|team|contact|costcent(?:er|re)|(?:ssh)?(?:user|username|login|password)|credentials|sshport|sshkey
   序号|编号|操作系统|系统|系统版本|操作系统版本|内核|内核版本|[硬磁]盘(?:大小|容量|[gt]b)?|系统盘|数据盘|网关|掩码|子网掩码|型号|序列号|负责人|用户名?|密码`
@@ -33,7 +34,9 @@ export function isHarmlessColumn(column: UnusedColumn): boolean {
   const areAll = (test: (value: string) => unknown): boolean => values.every(test);
   if (harmlessHeads.test(plainWord(head)))
     return (
-      areAll((each) => !storageDevice.test(each) && !locationKindOfLabel(each)) &&
+      areAll(
+        (each) => !storageDevice.test(each) && !locationKindOfLabel(each) && !isRemarkOnHosts(each),
+      ) &&
       (/vlan|subnet|cidr|gateway/i.test(head) || !mayBeClusters(column))
     );
   return (

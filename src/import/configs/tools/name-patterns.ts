@@ -64,7 +64,7 @@ export interface NamedHost {
  */
 export function followOnePattern(hosts: readonly NamedHost[]): boolean {
   return [({ name }: NamedHost) => tokensOf(name), tokensOfOwnPart].some((tokensOfHost) => {
-    const names = hosts.map(tokensOfHost);
+    const names = withFirstNumbered(hosts.map(tokensOfHost));
     const differing = differingTokens(names);
     if (differing === undefined || differing.length > 1) return false;
     const [tokens] = differing;
@@ -74,6 +74,13 @@ export function followOnePattern(hosts: readonly NamedHost[]): boolean {
     const isLast = hosts.every(({ name }) => tokensOf(name.split('.')[0]!).length <= at + 1);
     return isLast && areUnrelatedWords(tokens);
   });
+}
+
+/** Reads `master` beside `master02` as `master01`, unless another name has the number 1. */
+function withFirstNumbered(names: readonly Tokens[]): readonly Tokens[] {
+  const [first, second] = names.filter((tokens) => !(Number(tokens.at(-1)) > 1));
+  const isUnnumbered = first !== undefined && second === undefined && !isNumber(first.at(-1) ?? '');
+  return isUnnumbered ? names.map((each) => (each === first ? [...each, '1'] : each)) : names;
 }
 
 /** The tokens of a name without those that repeat its row, whole or as `osl` repeats `Oslo`. */

@@ -1,5 +1,9 @@
 import type { ReactNode } from 'react';
-import { describeSkippedInput, type LeftOut } from '../../../design/model/provenance/left-out.ts';
+import {
+  describeSkippedInput,
+  subjectsOf,
+  type LeftOut,
+} from '../../../design/model/provenance/left-out.ts';
 import { groupBy } from '../../../design/model/utils/group-by.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText } from '../../platform/react/workspace.tsx';
@@ -35,14 +39,20 @@ export function PointsToConfirm({
         {Array.from(
           groupBy(points, ({ kind }) => kind),
           ([kind, entries]) => {
-            const names = [...new Set(entries.flatMap(({ about }) => about ?? []))];
+            const names = subjectsOf(entries);
+            const quotes = entries.flatMap(({ about, readAs, quote }) =>
+              kind === 'guessed-line'
+                ? (lines[Number(about) - 1] ?? [])
+                : quote && quote !== readAs
+                  ? quote
+                  : [],
+            );
             return (
               <li key={kind}>
                 {say(describeSkippedInput(kind, names, names.length || entries.length))}
-                {kind === 'guessed-line' &&
-                  names
-                    .slice(0, mostQuotedLines)
-                    .map((number) => <q key={number}>{lines[Number(number) - 1]}</q>)}
+                {[...new Set(quotes)].slice(0, mostQuotedLines).map((quote) => (
+                  <q key={quote}>{quote}</q>
+                ))}
               </li>
             );
           },
