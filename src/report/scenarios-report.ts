@@ -23,6 +23,8 @@ const texts = localizedTexts({
   title: 'Scenarios',
   model:
     'What happens step by step, and how long it takes with the timeouts in this bundle’s configs. This is a model, not a guarantee.',
+  modelOfDesign:
+    'What happens step by step, and how long it takes with the timeouts of this design. This is a model, not a guarantee.',
   noSteps: 'No steps.',
   more: '{count} more {count|step is|steps are} not shown.',
   step: '{number}. {what}',
@@ -69,7 +71,13 @@ export function savedScenarioBlocks(index: TopologyIndex, place: keyof typeof le
       more > 0 && message(texts.more, { count: more }),
     ];
   });
-  return told.length > 0 && [heading(ofTitle, texts.title), texts.model, told];
+  return (
+    told.length > 0 && [
+      heading(ofTitle, texts.title),
+      place === 'part' ? texts.modelOfDesign : texts.model,
+      told,
+    ]
+  );
 }
 
 function stepBlocks(index: TopologyIndex, played: PlayedScenario): BlockPart {

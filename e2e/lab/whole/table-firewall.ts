@@ -1,5 +1,6 @@
 /** Hosts that drop all traffic between them that the table of connections omits. */
-import { networkConnectionsOf, type End, type Purpose } from '../../../src/report/connections.ts';
+import type { End } from '../../../src/report/connection-ends.ts';
+import { networkConnectionsOf, type Purpose } from '../../../src/report/connections.ts';
 import type { WholeStage } from './stage.ts';
 
 const rulesFile = '/etc/lab-table.nft';

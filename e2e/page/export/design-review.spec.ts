@@ -1,14 +1,13 @@
 import { marked } from 'marked';
 import { expect, test } from '../../support/fixtures.ts';
-import { label } from '../../support/labels.ts';
 import { ExportDriver } from '../../support/pages/export-dialog.ts';
 import { bytesOf, type DesignerPage } from '../../support/pages/designer-page.ts';
 
-/** The review that Export › Document downloads. */
+/** The review that Export downloads. */
 async function download(designer: DesignerPage) {
   const { page } = designer;
   await designer.press('export');
-  const file = await new ExportDriver(page).download('document', label('export:document.review'));
+  const file = await new ExportDriver(page).download('review');
   await page.keyboard.press('Escape');
   return { name: file.suggestedFilename(), text: (await bytesOf(file)).toString('utf8') };
 }
@@ -25,10 +24,10 @@ test('downloads the review of the current design', async ({ unopened: designer }
   const before = await download(designer);
   expect(before.name).toBe('Three-masters-in-three-zones-review.md');
   expect(headings(before.text, 1)).toEqual(['Design review: Three masters in three zones']);
-  expect(headings(before.text, 2)).toHaveLength(10);
+  expect(headings(before.text, 2)).toHaveLength(11);
   expect(before.text).toMatch(/\| 1 \| 8 \| /);
   expect(before.text).toContain('[picture]: data:image/svg+xml;base64,');
-  expect(before.text).not.toContain('```mermaid');
+  expect(before.text).toContain('```mermaid');
 
   const { canvas } = designer;
   await canvas.rename(canvas.shape('host', 'master-3'), 'Not A Host');
@@ -42,12 +41,10 @@ test('is written in the language of the page', async ({ unopened: designer }) =>
   await designer.startFrom('stacked-3-zones');
   await designer.switchLanguage();
   await designer.press('export');
-  await new ExportDriver(designer.page).showMore();
   const dialog = designer.page.getByRole('dialog');
-  await dialog.getByRole('combobox').last().click();
-  await designer.page.getByRole('option').last().click();
+  await dialog.getByText('文档和表格').click();
   const started = designer.page.waitForEvent('download');
-  await dialog.getByRole('button', { name: '下载 文档' }).click();
+  await dialog.getByRole('button', { name: '下载 设计评审报告' }).click();
   const text = (await bytesOf(await started)).toString('utf8');
   expect(headings(text, 1)).toEqual(['设计评审：3 个 master，分布在 3 个可用区']);
 });

@@ -125,7 +125,7 @@ for (const viewport of [
       ...(['mermaid', 'picture', 'design'] as const).map((way) => dialog.button(way)),
       dialog.preview,
       dialog.root.getByText(label('export:picture.withoutDesign')),
-      dialog.root.getByText(label('export:more.name')).last(),
+      dialog.root.getByText(label('export:documents.name')).last(),
     ])
       await expect(shown).toBeInViewport({ ratio: 1 });
     expect(await layouts.evaluate((seen) => [...seen])).toHaveLength(1);
@@ -174,11 +174,15 @@ test('a document is the page with its picture, and the firewall table is CSV', a
   expect(text).toContain('| master-2 | 10.0.0.29 |');
   expect(text).toMatch(/```mermaid\n(?:---\ntitle: .*\n---\n)?flowchart TD/);
   expect(text).not.toContain('http://');
-  const table = await dialog.download('firewall');
+  const table = await dialog.download('table');
   expect(table.suggestedFilename()).toBe('Three-masters-in-three-zones-connections.csv');
   expect((await bytesOf(table)).toString()).toContain(
     '10.0.0.11 10.0.0.12,all masters,10.0.0.30 10.0.0.29 10.0.0.31,6443,TCP',
   );
+  await dialog.root.getByRole('combobox', namedBy('export:table.which')).click();
+  await designer.page.getByRole('option', { name: 'Machine list' }).click();
+  await dialog.root.getByRole('button', namedBy('export:table.copy')).click();
+  await expect.poll(() => copied(designer)).toMatch(/^Role,Hosts,Addresses,/);
 });
 
 /** The formatted text on the clipboard. */

@@ -1,7 +1,16 @@
 import type { Download, Locator, Page } from '@playwright/test';
 import { label, namedBy, startingWith } from '../labels.ts';
 
-type Way = 'mermaid' | 'picture' | 'design' | 'page' | 'document' | 'firewall' | 'embed' | 'link';
+type Way =
+  | 'mermaid'
+  | 'picture'
+  | 'design'
+  | 'page'
+  | 'document'
+  | 'review'
+  | 'table'
+  | 'embed'
+  | 'link';
 
 /** The popover with everything that leaves the page. */
 export class ExportDriver {
@@ -16,11 +25,15 @@ export class ExportDriver {
     this.preview = this.root.getByRole('img', namedBy('export:picture.preview'));
   }
 
-  /** Opens the fold “More”, unless it is open. */
+  /** Opens the folds “Documents and tables” and “More”, unless they are open. */
   async showMore(): Promise<void> {
-    const more = this.root.locator('summary', { hasText: startingWith('export:more.name') });
-    await more.waitFor();
-    if (await this.button('page').isHidden()) await more.click();
+    const fold = (name: 'documents' | 'more'): Locator =>
+      this.root.locator('details:not([open]) > summary', {
+        hasText: startingWith(`export:${name}.name`),
+      });
+    await this.button('design').waitFor();
+    for (const name of ['documents', 'more'] as const)
+      if (await fold(name).isVisible()) await fold(name).click();
   }
 
   /** Turns on “Include the design”. */
@@ -42,9 +55,12 @@ export class ExportDriver {
   }
 
   /** @param format as its list names it */
-  async download(what: 'picture' | 'document' | 'firewall', format?: string): Promise<Download> {
+  async download(
+    what: 'picture' | 'document' | 'review' | 'table',
+    format?: string,
+  ): Promise<Download> {
     if (what !== 'picture') await this.showMore();
-    if (what !== 'firewall' && format !== undefined) {
+    if (format !== undefined) {
       await this.root.getByRole('combobox', namedBy(`export:${what}.format`)).click();
       await this.#page.getByRole('option', { name: format, exact: true }).click();
     }

@@ -20,11 +20,17 @@ const texts = {
   reason: { en: 'Reason and fix' },
 } as const satisfies Record<string, Localized>;
 
-/** Lists missing files with reason and remedy, then incomplete files. Can be empty. */
+/**
+ * Lists missing files with reason and remedy, then incomplete files. Can be empty.
+ * @param printed notes that another section of the same page has
+ */
 export function missingFilesSection(
-  notes: readonly Note[],
+  all: readonly Note[],
   written: readonly BundleFile[],
+  printed: readonly Note[] = [],
 ): BlockPart {
+  const known = new Set(printed.map(noteTextKey));
+  const notes = all.filter((note) => !known.has(noteTextKey(note)));
   if (notes.length === 0) return [];
   const absent = absentFiles(notes, written);
   const told = new Set(absent.flatMap(({ reasons }) => reasons.map(noteTextKey)));

@@ -7,7 +7,7 @@ import { briefVerdict } from '../output/brief-verdict.ts';
 import type { CliCommand, OptionValues } from '../command.ts';
 import type { Voice } from '../edit/voice.ts';
 import { picturePathAndLink } from '../render/page-files.ts';
-import { formatOfFile, type formatNames } from '../render/view-arguments.ts';
+import { formatOfFile, tableViewOf, type formatNames } from '../render/view-arguments.ts';
 import { confinedPath } from './own-folder.ts';
 import type { ToolContext } from './tool.ts';
 
@@ -48,7 +48,7 @@ export async function exportView(
   const format = asked.format ?? ofName;
   if (format !== undefined && ofName !== undefined && extensionOf(format) !== extensionOf(ofName))
     voice.refuse(texts.extension, { format, extension: extensionOf(format) });
-  const isPicture = pictures.includes(format ?? '');
+  const isPicture = pictures.includes(format ?? '') && !tableViewOf({ view: asked.view });
   const view = asked.view ?? (isPicture ? 'canvas' : undefined);
   if (to === undefined && (isPicture || view === 'canvas')) voice.refuse(texts.needsFile);
   if (

@@ -28,13 +28,18 @@ export const replaceDiagrams: ReplaceRule = {
   },
 };
 
-/** The rule for the firewall table as CSV, which has no checksum. Only its header identifies it. */
+/** The rule for a table as CSV, which has no checksum. Only its header identifies it. */
 export const replaceCsvTables: ReplaceRule = {
   decide(existing, { content }) {
     const [before, after] = [existing, Buffer.from(content)].map(
-      (each) => textOf(each).split('\n', 1)[0],
+      (each) =>
+        textOf(each)
+          .replace(/^\uFEFF/, '')
+          .split('\n', 1)[0]!,
     );
-    return before === after ? 'replace' : 'refuse';
+    // Version 0.14 wrote the connections without their last four columns.
+    const earlier = /^((?:[^,]+,){4,}[^,]+)(?:,[^,]+){4}$/.exec(after!)?.[1];
+    return before === after || before === earlier ? 'replace' : 'refuse';
   },
   refusal: { en: ' and {count|has|have} other columns' },
 };

@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
 import { message, localizedTexts, type Message } from '../../design/model/message.ts';
+import { markedBlocks, type MarkedPage } from '../../picture/files/marked-blocks.ts';
 import { canvasArguments } from './canvas-view.ts';
 import { CliError } from '../cli-error.ts';
 import { viewArguments } from './view-arguments.ts';
@@ -20,6 +21,18 @@ const types = new Map(Object.entries(known).map(([name, { type }]) => [name, typ
 
 const unknownOptionError = (word: string): Message =>
   message(texts.unknown, { word, known: [...types.keys()] });
+
+/** Like `markedBlocks`, but also reads `name="two words"`, as `"name=two words"`. */
+export function blocksInPage(page: string): MarkedPage {
+  return markedBlocks(
+    page.replaceAll(/(?:<!--|\{\/\*)[ \t]*quorate:.*/g, (marker) =>
+      // The first choice skips what is already quoted.
+      marker.replaceAll(/"[^"]*"|(?<=\s)([\w-]+=)"([^"]*)"/g, (whole, name?: string, value = '') =>
+        name === undefined ? whole : `"${name}${value}"`,
+      ),
+    ),
+  );
+}
 
 /**
  * Parses the design and options in a `<!-- quorate: … -->` marker. XML forbids “--” in a comment,
@@ -48,12 +61,11 @@ export type BlockWords = ReturnType<typeof parseMarkerArguments>;
  * Writes a marker's arguments without `--`, as in `view=canvas`, so that it is a valid XML comment.
  */
 export function formatMarkerArguments({ positionals, options }: BlockWords): string {
+  const quoted = (word: string): string => (/\s/.test(word) ? `"${word}"` : word);
   return [
-    ...positionals,
-    ...options.map(({ name, value }) => (value === undefined ? name : `${name}=${value}`)),
-  ]
-    .map((word) => (/\s/.test(word) ? `"${word}"` : word))
-    .join(' ');
+    ...positionals.map(quoted),
+    ...options.map(({ name, value }) => (value === undefined ? name : `${name}=${quoted(value)}`)),
+  ].join(' ');
 }
 
 /**

@@ -1,7 +1,11 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import { markedBlocks } from '../../picture/files/marked-blocks.ts';
-import { pictureFileName, parseMarkerArguments, type BlockWords } from './block-words.ts';
+import {
+  blocksInPage,
+  pictureFileName,
+  parseMarkerArguments,
+  type BlockWords,
+} from './block-words.ts';
 import { markdownPagePattern } from '../input/files-below.ts';
 
 /** A picture file that a Markdown page in the folder asks for. */
@@ -42,7 +46,7 @@ async function picturesUsedInFolder(folder: string): Promise<WantedPicture[]> {
   const wanted: WantedPicture[] = [];
   for (const name of pages.toSorted()) {
     const text = await readFile(join(folder, name), 'utf8').catch(() => '');
-    const page = markedBlocks(text);
+    const page = blocksInPage(text);
     // Skips pages with invalid markers. Their errors are reported when they are updated themselves.
     for (const block of page.ok ? page.blocks : []) {
       const words = tryParseMarker(block.words);

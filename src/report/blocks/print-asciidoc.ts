@@ -7,7 +7,7 @@ import {
   asciidocTable,
 } from '../../format/asciidoc.ts';
 import { flattenBlocks, type Block, type BlockPart } from './block.ts';
-import { renderTextSpans, type Inline } from './inline.ts';
+import { plainInline, renderTextSpans, type Inline } from './inline.ts';
 
 /**
  * Prints a report as AsciiDoc. Supports only the blocks of a `DesignPage`, with the picture as a
@@ -15,10 +15,7 @@ import { renderTextSpans, type Inline } from './inline.ts';
  */
 export function printAsciidoc(report: BlockPart, language: Language): string {
   const spans = (text: Inline) => renderTextSpans(text, language);
-  const toPlainText = (text: Inline): string =>
-    spans(text)
-      .map((span) => span.text)
-      .join('');
+  const toPlainText = (text: Inline): string => plainInline(text, language);
   const print = (block: Block): string | readonly string[] => {
     switch (block.kind) {
       case 'heading':

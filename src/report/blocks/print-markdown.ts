@@ -1,4 +1,3 @@
-import { asciidocTable } from '../../format/asciidoc.ts';
 import {
   markdownComment,
   markdownDocument,
@@ -11,7 +10,7 @@ import {
   escapeBraces,
 } from '../../format/markdown.ts';
 import { renderMessage, verbatim, type Language } from '../../design/model/message.ts';
-import { flattenBlocks, type Block, type BlockPart, type TableBlock } from './block.ts';
+import { flattenBlocks, type Block, type BlockPart } from './block.ts';
 import { renderTextSpans, strongText, type Inline } from './inline.ts';
 
 /** Prints a report as Markdown. */
@@ -64,15 +63,4 @@ export function printMarkdown(report: BlockPart, language: Language): string {
  */
 export function printForHugo(report: BlockPart, language: Language): string {
   return escapeBraces(printMarkdown(report, language));
-}
-
-/**
- * Prints a table for a documentation site. In Markdown, braces are escaped, because MDX and Hugo
- * evaluate them.
- */
-export function printDocsTable(
-  format: 'markdown' | 'hugo' | 'asciidoc',
-  { head, rows }: TableBlock<string>,
-): string {
-  return `${format === 'asciidoc' ? asciidocTable(head, rows) : escapeBraces(markdownTable(head, rows))}\n`;
 }

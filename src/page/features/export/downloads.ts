@@ -1,6 +1,5 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import { designToEmbed } from '../../../picture/files/job.ts';
-import { connectionCsv, placeholderAddressNotes } from '../../../report/connection-table.ts';
 import { designPageFile, type PageFormat } from '../../../report/page-file.ts';
 import { saveFile } from '../../platform/browser/files.ts';
 import { documentFooterOf } from '../../platform/export/formatted-design.ts';
@@ -12,7 +11,9 @@ const texts = localizedTexts({
   failed: 'The page could not be written: {error}. The design is unchanged.',
 });
 
-const fileTypes = {
+/** The extension and media type of each format. */
+export const fileTypes = {
+  csv: ['csv', 'text/csv'],
   markdown: ['md', 'text/markdown'],
   hugo: ['md', 'text/markdown'],
   asciidoc: ['adoc', 'text/asciidoc'],
@@ -42,11 +43,20 @@ export async function downloadDesignDocument(
   }
 }
 
-export async function downloadFirewallTable({ document, session }: Workspace): Promise<void> {
-  const { language } = session.getState();
+/** Downloads the design review in a format that has the picture instead of Mermaid diagrams. */
+export async function downloadDesignReview(
+  { document, session }: Workspace,
+  format: Exclude<PageFormat, 'markdown'>,
+): Promise<void> {
   const { topology } = document.getState();
-  const table = connectionCsv(topologyIndex(topology), language);
-  saveFile(`${await downloadName(topology, language)}-connections.csv`, table, 'text/csv');
-  for (const note of placeholderAddressNotes(topology, table))
-    session.getState().notify('warning', note);
+  const { language, notify } = session.getState();
+  try {
+    const { designReviewPage } = await import('../../../report/review-report.ts');
+    const page = designReviewPage(topologyIndex(topology), language);
+    const [extension, type] = fileTypes[format];
+    const text = designPageFile(format, page, documentFooterOf(topology, language));
+    saveFile(`${await downloadName(topology, language)}-review.${extension}`, text, type);
+  } catch (error) {
+    notify('error', message(texts.failed, { error: String(error) }));
+  }
 }
