@@ -7,6 +7,7 @@ import type { Topology } from '../design/model/topology.ts';
 import { writeDocument } from '../design/persistence/write-document.ts';
 import { drawViewWithPanelOptions } from '../picture/mermaid/short-view.ts';
 import { viewIds } from '../picture/mermaid/view.ts';
+import { tableViewIds } from '../report/table-view-names.ts';
 import { designFromPastedHosts } from '../testing/edits/pasted-rows.ts';
 import { arbitrarySoundDesign } from '../testing/generators/arbitrary-design.ts';
 import { runCli, workInEmptyFolder } from './testing/run-here.ts';
@@ -47,6 +48,10 @@ function withAddressInTexts(
       ...design,
       metadata: { name: `Cluster ${typed}`, description: `${kept} on ${typed}` },
       hosts,
+      network: {
+        ...design.network,
+        services: [{ name: `Vault ${typed}`, addresses: [typed], from: [`${typed} 8200`] }],
+      },
       components: rename(design.components),
       endpoints: rename(design.endpoints),
       etcdClusters: rename(design.etcdClusters),
@@ -92,7 +97,9 @@ it('shows no address in any text of an output without addresses', async () => {
         writeFileSync('design.json', writeDocument(design));
         const render = async (choice: string): Promise<string> => {
           const { out, err } = await runCli(`render design.json --no-addresses ${choice}`);
-          expect(out, `${choice}: ${err}`).not.toBe('');
+          // The CSV of an empty section is empty.
+          const isEmpty = /no failures to list|design has no/.test(err);
+          expect(isEmpty || out, `${choice}: ${err}`).not.toBe('');
           return out;
         };
         const panel = { language: 'zh', components: false, addresses: 'none' } as const;
@@ -102,7 +109,8 @@ it('shows no address in any text of an output without addresses', async () => {
         for (const choice of [...choices, `--view canvas --fail ${design.hosts[0]!.name}`])
           outputs.push(await render(`${choice} --no-design`));
         for (const format of ['csv', 'markdown'])
-          outputs.push(await render(`--view connections --format ${format}`));
+          for (const view of [...tableViewIds, 'connections --group zone'])
+            outputs.push(await render(`--view ${view} --format ${format}`));
         const stored = design.hosts.flatMap(({ addresses }) => addresses);
         const leaks = outputs
           .flatMap((text) => text.split('\n'))

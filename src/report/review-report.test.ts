@@ -37,6 +37,7 @@ describe('designReviewMarkdown', () => {
     expect(headingsIn(text, 1)).toEqual(['Design review: Three masters in two zones']);
     expect(headingsIn(text, 2)).toEqual([
       'What if',
+      'Scenarios',
       'Requirements',
       'Machines',
       'Network',
@@ -47,7 +48,6 @@ describe('designReviewMarkdown', () => {
       'Availability',
       'Diagrams',
       'Declared facts',
-      'Scenarios',
       'What this review does not cover',
     ]);
     expect(text).toContain('| Profile | multi-zone: the API must survive');
@@ -87,7 +87,9 @@ describe('designReviewMarkdown', () => {
   });
 
   it('includes every view', () => {
-    const text = reviewOf(buildTemplate('stacked-3-zones'));
+    const design = buildTemplate('stacked-3-zones');
+    design.network.services = [{ name: 'NTP' }];
+    const text = reviewOf(design);
     const fences = marked.lexer(text).filter((token) => token.type === 'code');
     expect(fences).toHaveLength(views.length);
     for (const fence of fences) expect(fence).toMatchObject({ lang: 'mermaid' });

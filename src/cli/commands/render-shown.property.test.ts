@@ -12,13 +12,13 @@ import {
 } from '../../testing/outputs/hidden-values.ts';
 import { messageRenderer } from '../edit/voice.ts';
 import { exportView } from '../mcp/export-view.ts';
-import { viewNames } from '../render/view-arguments.ts';
+import { tableViewOf, viewNames } from '../render/view-arguments.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
 
 const designs = ordinaryDesign.map(withTracedValues);
-const mermaidViews = viewNames.filter((view) => view !== 'canvas' && view !== 'connections');
+const mermaidViews = viewNames.filter((view) => view !== 'canvas' && !tableViewOf({ view }));
 
 async function rendered(options: string, file: string): Promise<Buffer> {
   const { status, err } = await runCli(`render a.json ${options} -o ${file} --force`);

@@ -54,9 +54,11 @@ describe('quorate render', () => {
     expect(await drawn('--group', 'zone')).toContain('in zone-a');
     expect(await drawn('--addresses')).toContain('master-1<br/>10.0.0.13');
     for (const view of viewNames) {
-      expect(await drawn('--view', view, '--no-addresses')).toMatch(
-        /^(?![^]*10\.0\.0\.)[^]*(?:master-1|all masters)/,
-      );
+      const text = await drawn('--view', view, '--no-addresses');
+      expect(text).not.toContain('10.0.0.');
+      // These views name no master.
+      const isWithoutMasters = ['context', 'network', 'services'].includes(view);
+      expect(text).toMatch(isWithoutMasters ? /./ : /master-1|all masters/);
     }
     expect(await drawn()).toContain('quorate-verdict[');
     expect(await drawn('--no-title')).not.toMatch(/^title:|quorate-verdict|Survives|Fails/m);
