@@ -5,6 +5,8 @@ import { layoutGridOf } from './grid.ts';
 import { hostWidth } from './metrics.ts';
 import { maxHostNameWidth } from './short-names.ts';
 import { widthOf } from './text-size.ts';
+import { servicesOf } from '../services/services.ts';
+import { serviceNameWidth } from './service-shapes.ts';
 
 /** Width of a card's icon and margins, in pixels. */
 const besideName = 46;
@@ -61,9 +63,13 @@ export const cardWidthOf = memoizeWeak((index: TopologyIndex) => {
   const hasRows = index.topology.hosts.some(
     ({ id }) => (index.componentsOnHost.get(id)?.length ?? 0) > 1,
   );
+  const services = servicesOf(index).flatMap((each) =>
+    each.hosts.length > 0 ? serviceNameWidth(each, 13) : [],
+  );
   const width = Math.max(
     hasRows ? leastWithRows : leastWidth,
-    Math.max(maxHostNameWidth(index), maxLocationsLabelWidth(index)) * fontAllowance + besideName,
+    Math.max(maxHostNameWidth(index), maxLocationsLabelWidth(index), ...services) * fontAllowance +
+      besideName,
   );
   return Math.min(hostWidth, Math.ceil(width / step) * step);
 });

@@ -91,5 +91,5 @@ export function layoutInColumn(design: TopologyIndex): Layout {
     if (kind === 'failure-domain') placeRows(id, rect, depth + 1);
   }
   const lanes = routeLinkLanes(cardLinksOf(index), placed);
-  return { ...layoutFromShapes(index, placed, lanes), isColumn: true };
+  return { ...layoutFromShapes(index, placed, lanes, columnWidth), isColumn: true };
 }

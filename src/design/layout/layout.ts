@@ -11,28 +11,15 @@ import {
   hostHeaderHeight,
   hostHeight,
   hostPadding,
+  serviceRowsHeight,
   stackLocationsHeight,
 } from './metrics.ts';
 import { boundsOf, type Rect } from './rect.ts';
+import type { Shape, ShapeKind } from './shape.ts';
 import { locationsIn } from '../model/storage.ts';
+import { externalServiceShapes, hostedServiceShapes, servicesOnCard } from './service-shapes.ts';
 
-export type ShapeKind = 'failure-domain' | 'host' | 'stack' | 'component' | 'endpoint';
-
-export interface Shape {
-  /** The id of the element shown. A stack of workers has the id of its first host. */
-  readonly id: string;
-  readonly kind: ShapeKind;
-  /** Position and size, relative to the canvas and not to the parent. */
-  readonly rect: Rect;
-  /** The domain or host that contains the shape. Undefined on the canvas. */
-  readonly parent: string | undefined;
-  /** Nesting depth. 0 for a shape directly on the canvas. */
-  readonly depth: number;
-  /** For a shape that was moved by hand: its position in the automatic layout, if it has one. */
-  readonly slot?: Rect;
-  /** Ids of the hosts of a stack. They have no shapes of their own. */
-  readonly hosts?: readonly string[];
-}
+export type { Shape, ShapeKind };
 
 export interface Layout {
   /** All shapes by id. A parent always precedes its contents. */
@@ -57,7 +44,7 @@ export function visibleShapeOf({ shapes, stackOf }: Layout, id: string): Shape |
 
 /** Maps shape ids to element ids. A stack expands to all its hosts. */
 export function elementsShownBy({ shapes }: Layout, ids: Iterable<string>): string[] {
-  return [...ids].flatMap((id) => shapes.get(id)?.hosts ?? id);
+  return [...ids].flatMap((id) => shapes.get(id)?.hosts ?? shapes.get(id)?.service?.id ?? id);
 }
 
 /** The components of a host in the order that a request passes them. */
@@ -96,8 +83,13 @@ export function soleComponent(index: TopologyIndex, host: string): Component | u
 }
 
 export function heightOfCard(index: TopologyIndex, { id, hosts, frame }: GridCard): number {
-  if (hosts.length === 1) return hostHeight(index.componentsOnHost.get(id)?.length ?? 0);
-  return cardHeight + (undrawnLocations(index, hosts, frame).length > 0 ? stackLocationsHeight : 0);
+  const services = servicesOnCard(
+    index,
+    hosts.map((host) => host.id),
+  ).length;
+  if (hosts.length === 1) return hostHeight(index.componentsOnHost.get(id)?.length ?? 0, services);
+  const locations = undrawnLocations(index, hosts, frame).length > 0 ? stackLocationsHeight : 0;
+  return cardHeight + locations + serviceRowsHeight(services);
 }
 
 /**
@@ -140,12 +132,14 @@ export function kindOfCard({ hosts }: GridCard): Pick<Shape, 'kind' | 'hosts'> {
 
 /**
  * Builds the `Layout` from the `placed` domains, hosts and endpoints, adding a shape for each
- * component.
+ * component and service.
+ * @param columnWidth the width of a single-column layout
  */
 export function layoutFromShapes(
   index: TopologyIndex,
   placed: readonly Shape[],
   lanes: Layout['lanes'],
+  columnWidth?: number,
 ): Layout {
   const shapes = new Map(placed.map((shape) => [shape.id, shape]));
   const stackOf = new Map<string, string>();
@@ -157,7 +151,16 @@ export function layoutFromShapes(
       for (const { id } of index.componentsOnHost.get(host) ?? []) stackOf.set(id, shape.id);
     }
   }
-  return { shapes, stackOf, lanes, bounds: boundsOf(placed.map(({ rect }) => rect)) };
+  const rects = placed.map(({ rect }) => rect);
+  const external = externalServiceShapes(index, boundsOf(rects), columnWidth);
+  for (const shape of [...hostedServiceShapes(index, placed), ...external])
+    shapes.set(shape.id, shape);
+  return {
+    shapes,
+    stackOf,
+    lanes,
+    bounds: boundsOf([...rects, ...external.map(({ rect }) => rect)]),
+  };
 }
 
 function componentShapes(index: TopologyIndex, host: Shape): Shape[] {

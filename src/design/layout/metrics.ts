@@ -20,6 +20,12 @@ export const stackLocationsHeight = 18;
 export const cardIcon = { x: 4, y: 11, size: 34 } as const;
 /** Height of the placeholder in a host without components. */
 export const emptyHostBody = 26;
+/** Height of a service on the card of its host. */
+export const serviceRowHeight = 26;
+
+/** Height that this many services add to a card. */
+export const serviceRowsHeight = (count: number): number =>
+  count * (serviceRowHeight + componentRowGap);
 
 /**
  * Height of a domain's name above its contents, on a phone. Wider screens show the name below,
@@ -82,8 +88,12 @@ export function domainNameRect({ x, y, width, height }: Rect, name: string): Rec
   };
 }
 
-/** Height of a host with this many components. */
-export function hostHeight(components: number): number {
+/** Height of a host with this many components and services. */
+export function hostHeight(components: number, services = 0): number {
+  if (services > 0)
+    return (
+      (components > 0 ? hostHeight(components) : hostHeaderHeight) + serviceRowsHeight(services)
+    );
   if (components === 0) return hostHeaderHeight + emptyHostBody;
   if (components === 1) return cardHeight;
   return (

@@ -26,18 +26,21 @@ export interface TagListFieldProps extends FieldText {
   /** Accessible name of the button that removes a value. */
   removeLabel: (value: string) => string;
   placeholder?: string | undefined;
+  /** Whether a value can contain spaces, as a name does. */
+  hasSpaces?: boolean | undefined;
   mono?: boolean | undefined;
   disabled?: boolean | undefined;
   testId?: string | undefined;
 }
 
-/** Splits a text into values at spaces, commas and semicolons. */
-function splitValues(text: string): string[] {
-  return text.split(/[\s,;，；、]+/u).filter((part) => part !== '');
+/** Splits a text into values at commas and semicolons, and at spaces unless values have them. */
+function splitValues(text: string, hasSpaces: boolean): string[] {
+  const parts = text.split(hasSpaces ? /[\n\t,;，；、]/u : /[\s,;，；、]/u);
+  return parts.map((part) => part.trim()).filter((part) => part !== '');
 }
 
 /**
- * A field for a list of short texts without spaces, such as addresses. Enter, paste and leaving the
+ * A field for a list of short texts, such as addresses. Enter, paste and leaving the
  * field add all typed values in one edit. Backspace in the empty field edits the last value,
  * which stays in the design until the commit.
  */
@@ -53,6 +56,7 @@ export function TagListField({
   noteOf,
   removeLabel,
   placeholder,
+  hasSpaces = false,
   mono = false,
   disabled = false,
   testId,
@@ -66,7 +70,7 @@ export function TagListField({
     label,
     stored: '',
     write: (written): WriteResult => {
-      const typed = splitValues(written);
+      const typed = splitValues(written, hasSpaces);
       const wrong = typed.map((each) => errorOf(each)).find(Boolean);
       if (wrong !== undefined) return verbatim(wrong);
       const isSame = typed.length === 0 && values.length === stored.length;
@@ -100,11 +104,11 @@ export function TagListField({
     } else draft.inputProps.onKeyDown(event);
   };
   const paste = (event: ClipboardEvent<HTMLInputElement>): void => {
-    const pasted = splitValues(event.clipboardData.getData('text'));
+    const pasted = splitValues(event.clipboardData.getData('text'), hasSpaces);
     if (pasted.length < 2) return;
     event.preventDefault();
     const { selectionStart, selectionEnd } = event.currentTarget;
-    const next = `${text.slice(0, selectionStart ?? 0)}${pasted.join(' ')}${text.slice(selectionEnd ?? 0)}`;
+    const next = `${text.slice(0, selectionStart ?? 0)}${pasted.join(hasSpaces ? ', ' : ' ')}${text.slice(selectionEnd ?? 0)}`;
     change(next, event.currentTarget);
     draft.commit();
   };

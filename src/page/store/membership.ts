@@ -3,6 +3,10 @@ import { hasId } from '../../design/model/ids.ts';
 import { message, type Localized } from '../../design/model/message.ts';
 import { vipMemberIds } from '../../design/model/schema/endpoint-traits.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { serviceWithId } from '../../design/services/services.ts';
+import { topologyIndex } from './topology-index.ts';
+import { planServiceRemoval } from '../../design/commands/elements/edit-service.ts';
+import { listedHostsOf, planInTurn } from '../../design/commands/moving/place-service.ts';
 
 export interface Membership {
   readonly endpoint: string;
@@ -23,7 +27,8 @@ const removeLabel: Localized = { en: 'Delete {count} elements' };
 export function existingIds(topology: Topology, ids: Iterable<string>): string[] {
   return [...ids].filter((id) => {
     const membership = parseMembershipId(id);
-    if (membership === undefined) return hasId(topology, id);
+    if (membership === undefined)
+      return hasId(topology, id) || serviceWithId(topologyIndex(topology), id) !== undefined;
     return topology.endpoints.some(
       (endpoint) =>
         endpoint.id === membership.endpoint && vipMemberIds(endpoint).includes(membership.member),
@@ -31,9 +36,28 @@ export function existingIds(topology: Topology, ids: Iterable<string>): string[]
   });
 }
 
-/** Returns the command that deletes the selection: elements with their contents, and memberships. */
+/**
+ * Returns the command that deletes the selection: elements with their contents, memberships and
+ * services. Throws `EditRefusal` if it has only services that come from settings.
+ */
 export function removeCommand(topology: Topology, selection: Iterable<string>): Command {
+  const index = topologyIndex(topology);
   const selected = existingIds(topology, selection);
+  const services = selected.flatMap((id) => serviceWithId(index, id) ?? []);
+  const others = selected.filter((id) => serviceWithId(index, id) === undefined);
+  const own = services.filter((each) => each.entry !== undefined || listedHostsOf(each).length > 0);
+  const commands = planInTurn(
+    index,
+    (own.length + others.length > 0 ? own : services).map(
+      (service) => (now) => planServiceRemoval(now, service),
+    ),
+  );
+  if (others.length > 0 || commands.length === 0) commands.push(removeElementsCommand(others));
+  const label = message(removeLabel, { count: own.length + others.length });
+  return commands.length === 1 ? commands[0]! : { type: 'batch', label, commands };
+}
+
+function removeElementsCommand(selected: readonly string[]): Command {
   const ids = selected.filter((id) => parseMembershipId(id) === undefined);
   const gone = new Set(ids);
   const leaving = selected.flatMap((id): Command[] => {

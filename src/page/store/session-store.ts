@@ -22,6 +22,7 @@ import type { Simulation } from './simulation.ts';
 export type PaletteItem =
   | { readonly make: 'failure-domain'; readonly kind: LocationKind }
   | { readonly make: 'host' }
+  | { readonly make: 'service' }
   | { readonly make: 'component'; readonly kind: ComponentKind }
   | { readonly make: 'endpoint'; readonly kind: EndpointKind };
 
@@ -136,7 +137,7 @@ interface SessionData {
   /** The problem that the Problems panel should expand, by rule and element id. */
   readonly askedProblem: { readonly rule: string; readonly about: string } | null;
   /** The property whose field in the inspector takes the focus. */
-  readonly askedSetting: { readonly part: PropertyOwner; readonly name: string } | null;
+  readonly askedSetting: { readonly part: PropertyOwner | 'service'; readonly name: string } | null;
   /** The `cellKey` of the cell that the Hosts panel should focus. */
   readonly askedCell: string | null;
   /**

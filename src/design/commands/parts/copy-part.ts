@@ -3,7 +3,9 @@ import { emptyCopiedPart, type CopiedPart } from '../../model/copied-part.ts';
 import { notesInDesign, withDesignNotes } from '../../model/notes.ts';
 import { mapEndpointLocations } from '../../model/load-balancing/outside-balancer.ts';
 import { hasHolders, isOutsideBalancer } from '../../model/schema/endpoint-traits.ts';
+import type { Host } from '../../model/topology.ts';
 import { locationsIn } from '../../model/storage.ts';
+import { applyPatch } from '../support/patch-elements.ts';
 
 /**
  * Copies the selection as a part: domains and hosts with their contents, components with their
@@ -66,7 +68,11 @@ export function copySelectedElements(
         .map((domain) => withoutUncopiedReference(domain, 'through', kept)),
       hosts: topology.hosts
         .filter(({ id }) => kept.has(id))
-        .map((host) => withoutUncopiedReference(host, 'failureDomain', kept)),
+        .map((host) => withoutUncopiedReference(host, 'failureDomain', kept))
+        // A role that is copied alone leaves the services of its host behind.
+        .map((host) =>
+          carriers.has(host.id) ? (applyPatch(host, { services: undefined }) as Host) : host,
+        ),
       components,
       etcdClusters,
       endpoints: topology.endpoints

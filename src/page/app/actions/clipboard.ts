@@ -7,6 +7,7 @@ import { writeClipboard } from '../../platform/browser/clipboard.ts';
 import { deleteElements } from '../../platform/react/edit.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
 import { existingIds } from '../../store/membership.ts';
+import { serviceWithId } from '../../../design/services/services.ts';
 
 const texts = localizedTexts({
   notWritten: 'The browser blocked copying. Press Ctrl/Cmd+C (or X) on the canvas instead.',
@@ -38,7 +39,12 @@ export function finishCut(workspace: Workspace, text: string): void {
   const { topology } = workspace.document.getState();
   const { selection, set } = workspace.session.getState();
   set({ cut: { text, from: topology } });
-  deleteElements(workspace, selection);
+  // A service is copied only as part of its host.
+  const index = topologyIndex(topology);
+  deleteElements(
+    workspace,
+    [...selection].filter((id) => !serviceWithId(index, id)),
+  );
 }
 
 /** Copies the selection and returns its text. Undefined if nothing was copied. */

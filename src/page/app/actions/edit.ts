@@ -36,7 +36,16 @@ import {
 import { copySelection, finishCut, duplicateSelection, pasteFromClipboard } from './clipboard.ts';
 import { comparisonIn, isSimulating, simulationIn } from '../../store/mode.ts';
 import { startSimulation } from '../../platform/react/start-simulation.ts';
+import { addedServiceIds } from '../../store/place-item.ts';
 
+const notOnlyServices = actionCondition(
+  ({ document, session }) => {
+    const index = topologyIndex(document.getState().topology);
+    const selected = [...session.getState().selection];
+    return selected.length === 0 || selected.some((id) => kindOf(index, id) !== 'service');
+  },
+  { en: 'Open the service’s properties to set its hosts and connections.' },
+);
 const shapes = actionCondition(
   (workspace) => hasSelectedShape(workspace) || hasSelectedDevice(workspace),
   reasons.nothingSelected,
@@ -61,7 +70,7 @@ export const edit = {
     icon: Copy,
     shortcuts: ['Mod+C'],
     byBrowser: true,
-    needs: [shapes, copiable],
+    needs: [notOnlyServices, shapes, copiable],
     run: async (workspace) => {
       await copySelection(workspace);
     },
@@ -70,7 +79,7 @@ export const edit = {
     icon: Scissors,
     shortcuts: ['Mod+X'],
     byBrowser: true,
-    needs: [needsEditing, shapes, copiable],
+    needs: [needsEditing, notOnlyServices, shapes, copiable],
     run: async (workspace) => {
       // Delete only what was copied successfully.
       const text = await copySelection(workspace);
@@ -92,7 +101,7 @@ export const edit = {
   'duplicate-selection': {
     icon: CopyPlus,
     shortcuts: ['Mod+D'],
-    needs: [needsEditing, shapes],
+    needs: [needsEditing, notOnlyServices, shapes],
     run: duplicateSelection,
   },
   'delete-selection': {
@@ -120,13 +129,13 @@ export const edit = {
   'connect-to': {
     icon: Spline,
     shortcuts: ['C'],
-    needs: [needsEditing, selection],
+    needs: [needsEditing, selection, notOnlyServices],
     run: opensDialog('connect'),
   },
   'move-to': {
     icon: FolderInput,
     shortcuts: ['M'],
-    needs: [needsEditing, selection],
+    needs: [needsEditing, selection, notOnlyServices],
     run: opensDialog('move'),
   },
   'fix-all-safe': {
@@ -209,7 +218,9 @@ function undoRedoAction(way: 'undo' | 'redo', none: Localized) {
       const { topology: before } = document.getState();
       document.getState()[way]();
       // Select the elements that reappear.
-      const back = pastedTopLevelIds(before, document.getState().topology);
+      const { topology: after } = document.getState();
+      const elements = pastedTopLevelIds(before, after);
+      const back = elements.length > 0 ? elements : addedServiceIds(before, after);
       if (back.length > 0) select(back);
     },
   } satisfies ActionRow;

@@ -7,6 +7,7 @@ import { withFirstPartitionSide } from '../../store/simulation.ts';
 import { content, opensDialog } from './action-helpers.ts';
 import { isReadOnly } from '../../store/mode.ts';
 import { locationsIn } from '../../../design/model/storage.ts';
+import { externalServices } from '../../../design/services/services.ts';
 
 export const select = {
   'select-all': {
@@ -19,7 +20,12 @@ export const select = {
       session
         .getState()
         .select(
-          [...locationsIn(topology), ...topology.hosts, ...topology.endpoints].map(({ id }) => id),
+          [
+            ...locationsIn(topology),
+            ...topology.hosts,
+            ...topology.endpoints,
+            ...externalServices(topologyIndex(topology)),
+          ].map(({ id }) => id),
         );
     },
   },

@@ -69,13 +69,15 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
     ];
   }
   if (scene.layout.stackOf.has(id)) return [move, duplicate, copy, cut, remove];
+  if (scene.layout.shapes.get(id)?.kind === 'service')
+    return [rename, frame, { kind: 'separator', id: 'before-delete' }, remove];
   const link = index.topology.links.find((each) => each.id === id);
   const host = index.hosts.has(id) && !isDevice(id) ? id : undefined;
   const domain = index.domains.has(id) ? id : undefined;
   const children =
     host !== undefined
       ? additions(
-          paletteChoices.filter(({ make }) => make === 'component' || make === 'note'),
+          paletteChoices.filter(({ make }) => ['component', 'service', 'note'].includes(make)),
           () => ({ host }),
         )
       : domain !== undefined

@@ -19,12 +19,14 @@ export function linkIdsUnderPointer({ clientX, clientY }: MouseEvent): string[] 
 }
 
 /**
- * The role's bar at the position of `event`, if the event's target is that role's host card. Bars let
+ * The bar of a role or service at the position of `event`, if the event's target is its card. Bars let
  * pointer events pass through, so that a host can be dragged by any part of its card.
  */
 export function barUnderPointer(event: MouseEvent): HTMLElement | undefined {
   const { target, clientX: x, clientY: y } = event;
-  const card = target instanceof Element && target.closest<HTMLElement>('.react-flow__node-host');
+  const card =
+    target instanceof Element &&
+    target.closest<HTMLElement>('.react-flow__node-host, .react-flow__node-stack');
   // The menu key and screen readers also send a position, but mean the card, wherever the mouse is.
   const isFromPointer = event.type === 'pointerdown' || event.detail > 0 || event.button === 2;
   if (!card || !isFromPointer) return undefined;

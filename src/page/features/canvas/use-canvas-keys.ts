@@ -61,6 +61,7 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
     if (!index.domains.has(id)) requestView('reveal', [id]);
   };
   const move = (id: string, by: { x: number; y: number }): void => {
+    if (layout.shapes.get(id)?.kind === 'service') return;
     const { selection } = session.getState();
     const moved = selection.has(id) ? selection : new Set(elementsShownBy(layout, [id]));
     if (moved !== selection) select(moved);
@@ -130,7 +131,7 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
         const { selection } = session.getState();
         const meant = new Set(elementsShownBy(layout, [id]));
         const others = [...selection].filter((each) => !meant.has(each));
-        select(selection.has(id) ? others : [...others, id]);
+        select(others.length < selection.size ? others : [...others, id]);
       }
       if (event.key === ' ') space.current = undefined;
       if (!arrivals.has(event.key)) return;

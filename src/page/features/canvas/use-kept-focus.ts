@@ -27,12 +27,12 @@ export function useCanvasFocus({ nodes }: Scene): void {
     const focused = focusedShapeId(activeElement);
     if (focused === undefined) return;
     const left = new Set(nodes.map(({ id }) => id));
-    const { selection } = session.getState();
+    const { selection, renaming } = session.getState();
     if (left.has(focused)) {
       const had = new Set(was.map(({ id }) => id));
       const made = nodes.find(({ id }) => selection.has(id) && !had.has(id));
       // Waits one frame, until the new shape is in the DOM.
-      if (made !== undefined) requestAnimationFrame(() => focusShape(made.id));
+      if (made !== undefined && renaming === null) requestAnimationFrame(() => focusShape(made.id));
       return;
     }
     const at = was.findIndex(({ id }) => id === focused);

@@ -55,7 +55,8 @@ export function usePaletteDrag(
     const startDrag = (item: PaletteChoice): void => {
       const { layout } = latest.current;
       const { after, id } = dropResultOf(workspace, item, {});
-      setHeld(item.make === 'note' ? 'note' : after && draggedCardOf(after, id ?? ''));
+      const { language } = session.getState();
+      setHeld(item.make === 'note' ? 'note' : after && draggedCardOf(after, id ?? '', language));
       if (layout.shapes.size === 0) void flow.zoomTo(layout.isColumn === true ? 1 : fitZoom);
     };
 

@@ -13,6 +13,10 @@ const noFailure: Localized = {
   en: 'An address cannot fail. Fail the host or load balancer that holds it.',
 };
 
+const externalService: Localized = {
+  en: 'An external service stays up in a simulation. To fail it, put it on a host.',
+};
+
 export interface Simulating {
   /** Handles a click on a shape or link: fails or restores it. */
   readonly press: (id: string) => void;
@@ -29,7 +33,9 @@ export function useSimulate({ index, layout }: Scene): Simulating {
     (id: string) => {
       const { simulate, notify } = session.getState();
       const running = simulationIn(session.getState());
-      const hosts = layout.shapes.get(id)?.hosts;
+      const shape = layout.shapes.get(id);
+      const hosts = shape?.hosts ?? shape?.service?.hosts;
+      if (hosts?.length === 0) return notify('info', message(externalService));
       const start = running ?? beginSimulation();
       if (start.firstCutLocation !== null) {
         // Imported only now, so that the canvas does not wait for the failure model at its start.

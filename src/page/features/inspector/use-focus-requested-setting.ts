@@ -21,5 +21,7 @@ export function useFocusRequestedSetting(): void {
     // Centres the field, because the header of the form would cover it at the top edge.
     (control ?? field?.firstElementChild)?.scrollIntoView({ block: 'center' });
     control?.focus({ preventScroll: true });
+    // The name of a new service is there to be typed over.
+    if (asked.part === 'service' && control instanceof HTMLInputElement) control.select();
   }, [asked, set]);
 }

@@ -25,7 +25,7 @@ const paletteGroups: readonly PaletteGroup[] = [
       { make: 'note' },
     ],
   },
-  { id: 'endpoints', items: [{ make: 'endpoint', kind: 'vip' }] },
+  { id: 'endpoints', items: [{ make: 'endpoint', kind: 'vip' }, { make: 'service' }] },
 ];
 
 /** Shown after a click on “More”. */
@@ -41,7 +41,7 @@ const rareGroup: PaletteGroup = {
 
 /**
  * The groups that the palette shows. The strip on a narrow screen has room for seven entries and
- * “More”, so the note and the API address are under “More” there.
+ * “More”, so the note, the API address and the service are under “More” there.
  */
 export function shownPaletteGroups(showsMore: boolean, isStrip: boolean): readonly PaletteGroup[] {
   if (showsMore) return [...paletteGroups, rareGroup];

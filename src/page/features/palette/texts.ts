@@ -10,7 +10,7 @@ export const texts = {
     places: 'Locations and notes',
     more: 'Hosts and failure domains',
     'control-plane': 'Control plane',
-    endpoints: 'Endpoints',
+    endpoints: 'Endpoints and services',
   },
   items: {
     region: {
@@ -35,6 +35,10 @@ export const texts = {
     note: {
       name: { en: 'Note', as: 'text' },
       hint: 'A short text on a host, a zone or the whole design',
+    },
+    service: {
+      name: { en: 'Service', as: 'around the cluster' },
+      hint: 'A registry, bastion or other service around the cluster. Quorate draws it, but never installs it',
     },
     worker: { name: 'Worker', hint: 'A node that runs workloads' },
     vip: {

@@ -61,6 +61,8 @@ export function addPaletteItem(
   if (made === undefined) return;
   select([made], { inspect: false });
   if (existing !== undefined) set({ inspecting: true });
+  // The name of a service picks its kind.
+  if (item.make === 'service') set({ renaming: made });
   if (place === undefined) requestView('reveal', [made]);
 }
 

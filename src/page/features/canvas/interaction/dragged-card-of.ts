@@ -5,6 +5,8 @@ import { hostHeight, endpointHeight } from '../../../../design/layout/metrics.ts
 import type { Size } from '../../../../design/layout/rect.ts';
 import type { ElementKind } from '../../../../design/model/wording/kind-names.ts';
 import type { Component } from '../../../../design/model/topology.ts';
+import { serviceNameIn, serviceWithId } from '../../../../design/services/services.ts';
+import type { Language } from '../../../../design/model/message.ts';
 
 /** What a dragged palette entry looks like. */
 export interface HeldCard extends Size {
@@ -18,8 +20,17 @@ export interface HeldCard extends Size {
  * The card to show under the pointer for the new element `id`. For a component, this is the card of
  * its host in `after`, the design after the drop.
  */
-export function draggedCardOf(after: TopologyIndex, id: string): HeldCard | undefined {
+export function draggedCardOf(
+  after: TopologyIndex,
+  id: string,
+  language: Language,
+): HeldCard | undefined {
   const width = cardWidthOf(after);
+  const service = serviceWithId(after, id);
+  if (service !== undefined) {
+    const name = serviceNameIn(service, language);
+    return { kind: 'service', name, parts: [], width, height: hostHeight(1) };
+  }
   const host = after.hosts.get(after.components.get(id)?.host ?? id);
   if (host !== undefined) {
     const only = soleComponent(after, host.id);

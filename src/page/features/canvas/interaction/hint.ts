@@ -4,6 +4,7 @@ import type { ElementKind } from '../../../platform/react/kind-icon.tsx';
 import type { PaletteChoice } from '../../../store/session-store.ts';
 import { type Moved, spotTarget, type DropSpot } from './spot.ts';
 import type { texts } from '../texts.ts';
+import { onlyRegion } from '../../../../design/layout/layout.ts';
 
 /** Describes what a drop will do: a text key below `hints` and its data. */
 export interface Hint {
@@ -21,15 +22,22 @@ export interface Hint {
 }
 
 /**
- * The hint for a palette entry that is dragged over a host. Undefined elsewhere, because the
- * preview already shows where the entry will go.
+ * The hint for a palette entry that is dragged over a host, and for a service. Undefined elsewhere,
+ * because the preview already shows where the entry will go.
  */
 export function paletteDropHint(
   index: TopologyIndex,
   item: PaletteChoice,
-  { host }: DropSpot,
+  { host, domain }: DropSpot,
 ): Hint | undefined {
   const place = nameOf(index, host);
+  if (item.make === 'service') {
+    if (place !== undefined) return { key: 'addOn', kind: 'service', place };
+    const location = domain === onlyRegion(index)?.id ? undefined : nameOf(index, domain);
+    return location === undefined
+      ? { key: 'addExternal' }
+      : { key: 'addOnNewHost', kind: 'service', place: location };
+  }
   if (item.make === 'failure-domain' && place !== undefined)
     return { key: 'addAround', kind: item.kind, name: place };
   if (item.make !== 'component' || host === undefined || place === undefined) return undefined;

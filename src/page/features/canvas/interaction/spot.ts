@@ -33,7 +33,7 @@ export function spotTarget(spot: DropSpot): string | undefined {
 }
 
 /**
- * Where a palette entry would go: components and locations onto hosts,
+ * Where a palette entry would go: components, services and locations onto hosts,
  * endpoints outside everything. A host that
  * already has a component of this kind is skipped, because the ports would conflict. The component
  * gets a new host next to it.
@@ -69,9 +69,10 @@ export function paletteDropSpot(
       : { host: target.id, domain: target.failureDomain, isAmongCards: true };
   }
   const host = hostAt(layout, point);
-  if (item.make !== 'component' || host === undefined || host !== hostAtPoint(shown, point)) {
+  if (item.make === 'host' || host === undefined || host !== hostAtPoint(shown, point)) {
     return { domain };
   }
+  if (item.make === 'service') return { host, domain };
   const there = index.componentsOnHost.get(host) ?? [];
   return there.some(({ kind }) => kind === item.kind) ? { domain } : { host, domain };
 }

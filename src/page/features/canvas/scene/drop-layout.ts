@@ -10,6 +10,7 @@ import { marginLabelX } from '../../../../picture/drawn/layer-labels.ts';
 import { layoutWithEmptyRows, type EmptyRow } from './empty-rows.ts';
 import { compareTopologies, type Mark } from './preview.ts';
 import { layoutWithUnconfirmed, type Unsure } from './unsure.ts';
+import { servicesOf, serviceWithId } from '../../../../design/services/services.ts';
 
 /** A layout with placeholders for missing layers and for hosts or zones that are unconfirmed. */
 export interface LayoutWithGaps {
@@ -106,6 +107,7 @@ function changeMarksOf(before: TopologyIndex, after: TopologyIndex): ReadonlyMap
   const marks = new Map(
     [...compareTopologies(before.topology, after.topology)].filter(([, mark]) => mark === 'added'),
   );
+  for (const { id } of servicesOf(after)) if (!serviceWithId(before, id)) marks.set(id, 'added');
   for (const { id, failureDomain } of before.topology.hosts) {
     if (after.hosts.get(id)?.failureDomain === failureDomain) continue;
     for (const each of [{ id }, ...(after.componentsOnHost.get(id) ?? [])]) {

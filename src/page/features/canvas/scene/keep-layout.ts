@@ -4,6 +4,7 @@ import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import type { Layout } from '../../../../design/layout/layout.ts';
 import { shownSubnetsOf } from '../../../../design/layout/shown-subnets.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
+import { servicesOf } from '../../../../design/services/services.ts';
 
 /** Creates a layout function that reuses the last layout if nothing relevant changed. */
 export function createCachedLayouter(
@@ -15,7 +16,8 @@ export function createCachedLayouter(
       last !== undefined &&
       hasSameLayout(last.index.topology, index.topology) &&
       cardWidthOf(last.index) === cardWidthOf(index) &&
-      showsSameSubnets(last.index, index)
+      showsSameSubnets(last.index, index) &&
+      showsSameServices(last.index, index)
         ? last.layout
         : layOut(index);
     last = { index, layout };
@@ -27,6 +29,18 @@ export function createCachedLayouter(
 function showsSameSubnets(a: TopologyIndex, b: TopologyIndex): boolean {
   return b.topology.failureDomains.every(
     ({ id }) => shownSubnetsOf(a, id).join() === shownSubnetsOf(b, id).join(),
+  );
+}
+
+function showsSameServices(a: TopologyIndex, b: TopologyIndex): boolean {
+  return listsMatch(
+    servicesOf(a),
+    servicesOf(b),
+    (one, two) =>
+      one.storedName === two.storedName &&
+      one.kind === two.kind &&
+      one.addresses.join() === two.addresses.join() &&
+      listsMatch(one.hosts, two.hosts, () => true),
   );
 }
 

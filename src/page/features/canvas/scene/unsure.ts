@@ -37,7 +37,7 @@ export function layoutWithUnconfirmed<Laid extends { readonly layout: Layout }>(
   const others = layers.flatMap(([fact, like]) => {
     const beside = index.hosts.get(like?.host ?? '');
     if (like === undefined || beside === undefined || !isUnknown(topology, fact)) return [];
-    const host: Host = { ...beside, id: `unsure ${fact}`, name: '' };
+    const host: Host = { ...beside, id: `unsure ${fact}`, name: '', services: undefined };
     // A copy of each component, so that the card is as high as its neighbour.
     const parts = (index.componentsOnHost.get(beside.id) ?? [])
       .filter((part) => fact === 'masters' || part === like)

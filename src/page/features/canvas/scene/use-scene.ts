@@ -43,6 +43,7 @@ import { useShapeDescriptions, type Say } from './use-shape-descriptions.ts';
 import type { Unsure } from './unsure.ts';
 import { texts } from '../texts.ts';
 import { comparisonIn, previewIn, shownSimulationIn } from '../../../store/mode.ts';
+import { externalServicesLabel } from './services.ts';
 
 export interface Scene {
   /**
@@ -125,7 +126,12 @@ export function useScene(dropLayout?: DropLayout): Scene {
   const result = useSimulationResult();
   const labelsOf = useCallback(
     (from: TopologyIndex, layout: Layout) =>
-      narrow ? noLabels : layerLabels(from, layout, language, failed, result?.scene()),
+      narrow
+        ? noLabels
+        : [
+            ...layerLabels(from, layout, language, failed, result?.scene()),
+            ...externalServicesLabel(from, layout, language),
+          ],
     [narrow, language, failed, result],
   );
   const isColumn = useSingleColumn();

@@ -6,12 +6,15 @@ import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { useText } from '../../../platform/react/workspace.tsx';
 import {
   describeSimulatedShape,
+  describeFailureState,
+  describeService,
   describeShape,
   describeHostStack,
   type ShapeProblems,
 } from './describe.ts';
 import type { Mark } from './preview.ts';
 import type { Texts } from '../texts.ts';
+import { playedService } from './services.ts';
 
 /** Returns the accessible name of a shape. */
 export type Say = (id: string) => string;
@@ -36,8 +39,13 @@ export function useShapeDescriptions(
   return useMemo(
     () =>
       memoizeByText((id) => {
-        const stack = layout.shapes.get(id);
-        if (stack?.kind === 'stack') return describeHostStack(index, stack, found, played, t, pick);
+        const drawn = layout.shapes.get(id);
+        if (drawn?.kind === 'stack') return describeHostStack(index, drawn, found, played, t, pick);
+        if (drawn?.service !== undefined) {
+          const name = describeService(preview ?? index, drawn.service, t, say);
+          const state = playedService(drawn, played);
+          return state ? name + t('aria.separator') + describeFailureState(state, t) : name;
+        }
         const only = index.hosts.has(id) ? soleComponent(index, id)?.id : undefined;
         const mark = compared?.get(id) ?? compared?.get(only ?? '');
         const [own, part] = [played?.get(id), played?.get(only ?? '')];

@@ -50,6 +50,7 @@ function QuickAddMenu({ scene, toCanvas }: QuickAddProps): ReactElement | null {
     session.getState().set({ quickAdd: false });
     // Focus the new element, or return the focus to where it was.
     requestAnimationFrame(() => {
+      if (session.getState().renaming !== null) return;
       if (made.current !== undefined) focusShape(made.current);
       else if (opener instanceof HTMLElement && session.getState().newNote === null) opener.focus();
     });

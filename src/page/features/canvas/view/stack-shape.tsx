@@ -24,7 +24,7 @@ const mostAdded = 200;
 /** Many workers as one card, with their number. */
 export function StackShape({ id, data, selected }: NodeProps<StackNode>): ReactElement {
   const t = useTexts(texts);
-  const { kind, hosts, down, locations } = data;
+  const { kind, hosts, down, locations, footHeight } = data;
   const state = useShapeDataAttributes(id, selected, data);
   const isEditing = useSession(({ mode }) => mode.kind === 'edit');
   const isReadOnly = useDocument(({ readOnly }) => readOnly);
@@ -33,6 +33,7 @@ export function StackShape({ id, data, selected }: NodeProps<StackNode>): ReactE
   return (
     <div
       className={cx(styles['host'], styles['stack'])}
+      style={{ paddingBottom: footHeight }}
       data-shared=""
       data-family={kindFamilyOf('worker')}
       title={isEditing ? t('stack.open') : undefined}

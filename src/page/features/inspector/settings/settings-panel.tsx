@@ -37,6 +37,7 @@ import {
 } from './short-forms.tsx';
 import { texts } from './texts.ts';
 import { useClusterSubject } from './use-cluster-subject.ts';
+import { ServiceList } from '../services/service-list.tsx';
 
 type Subjects = Readonly<Record<'checks' | 'cluster' | 'network', FormSubject>>;
 
@@ -144,6 +145,10 @@ function AllSettings({ subjects }: { subjects: Subjects }): ReactElement {
           </div>
         </div>
       ))}
+      <div className={styles['group']}>
+        <h3>{t('groups.services')}</h3>
+        <ServiceList />
+      </div>
       <h3 className={styles['rare']}>{t('rare')}</h3>
       {(Object.keys(settingFolds) as (keyof typeof settingFolds)[]).map((fold) => (
         <SettingsFold key={fold} fold={fold} subjects={subjects} />

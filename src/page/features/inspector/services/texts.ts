@@ -1,0 +1,32 @@
+import type { TextTable } from '../../../../locales/text-table.ts';
+
+export const texts = {
+  about:
+    'A service is something around the cluster, such as a registry or a bastion. Quorate draws it and lists its firewall rules, but never installs it.',
+  external: 'External service',
+  name: 'Name',
+  kind: { en: 'Kind', as: 'of a service' },
+  otherKind: { en: 'Other', as: 'kind of service' },
+  impact: 'Without it:',
+  hosts: {
+    label: 'Runs on',
+    none: 'External: it runs on no host of this design, so no simulated failure takes it down.',
+    add: 'Add a host',
+    choose: 'Choose a host',
+    remove: 'Remove from {name}',
+    bySetting: 'from a setting',
+    count: '{count} hosts',
+  },
+  addresses: { label: 'Addresses', example: 'DNS names or IP addresses' },
+  links: {
+    title: 'Connections',
+    from: 'Used by',
+    to: 'Connects to',
+    none: 'such as nodes 443',
+    assumed: 'These ports are assumed.',
+    confirm: 'Confirm ports',
+    reset: 'Reset connections',
+    help: 'Type the other end, then its ports: “nodes 443, hosts udp/53”. An end is masters, workers, nodes, etcd, hosts (all cluster hosts), load-balancers, admins, users, api (without ports), another service, a subnet, or any text.',
+  },
+  settings: { title: 'From the settings', show: 'Edit “{name}”' },
+} satisfies TextTable;
