@@ -284,6 +284,15 @@ function partitionSideJson(index: TopologyIndex, side: SideReport, language: Lan
       what: renderMessage(what, language),
       seconds: takes,
     })),
+    ...(side.lostServices.length > 0 && {
+      lostServices: side.lostServices.map(({ name: shown, kind, hosts, isRunning }) => ({
+        name: renderMessage(shown, language),
+        kind,
+        state: isRunning ? 'unreachable' : 'down',
+        hosts: hosts.map(name),
+      })),
+    }),
+    ...(side.lacksApiName && { resolvesApiName: false }),
     consequences: consequences.map((each) => renderMessage(each, language)),
   };
 }

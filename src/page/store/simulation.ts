@@ -1,3 +1,5 @@
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { serviceWithId } from '../../design/services/services.ts';
 import type { ExampleOf } from '../../verdict/analysis/scenario/scenario-report.ts';
 import { scenarioAfter } from '../../verdict/analysis/scenario/scenario-steps.ts';
 import type { Scenario } from '../../verdict/analysis/verdict.ts';
@@ -104,7 +106,9 @@ export function stepForward(simulation: Simulation): Simulation {
  */
 export function dropDeletedTargets(simulation: Simulation, topology: Topology): Simulation {
   const known = usedIds(topology);
-  const exists = (target: string): boolean => known.has(target.split(':', 1)[0] ?? '');
+  const exists = (target: string): boolean =>
+    known.has(target.split(':', 1)[0] ?? '') ||
+    serviceWithId(indexTopology(topology), target) !== undefined;
   const { firstCutLocation } = simulation;
   const lost = firstCutLocation !== null && !exists(firstCutLocation);
   const missing = simulation.steps.some(({ targets }) => !targets.every(exists));

@@ -1,3 +1,4 @@
+import { describeServicesDown } from '../../../verdict/analysis/scenario/explain/lost-services.ts';
 import type { PlayedScene } from '../../../verdict/analysis/scenario/played-scene.ts';
 import {
   explainScenario,
@@ -23,15 +24,20 @@ export interface SimulationResult {
 }
 
 /** What happens if one element fails, in plain words. */
-export function simulateSingleFailure(
-  index: TopologyIndex,
-  id: string,
-): { readonly colour: VerdictColour; readonly outcome: Message } {
+export interface SingleFailure {
+  readonly colour: VerdictColour;
+  readonly outcome: Message;
+  /** A sentence that names the services which go down with it. */
+  readonly services: Message | undefined;
+}
+
+export function simulateSingleFailure(index: TopologyIndex, id: string): SingleFailure {
   const scenario = { failed: [id] };
   const report = explainScenario(index, scenario);
   const { colour, qualify } = judgeFailure(index, { scenario, report });
   const [side] = report.sides;
-  return { colour, outcome: side === undefined ? report.sentence : qualify(apiStateClause(side)) };
+  const outcome = side === undefined ? report.sentence : qualify(apiStateClause(side));
+  return { colour, outcome, services: describeServicesDown(side?.lostServices ?? []) };
 }
 
 interface Remembered {

@@ -1,3 +1,4 @@
+import { isApiNameLost, lostServicesOn } from './explain/lost-services.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import {
   joinMessagesWith,
@@ -19,12 +20,13 @@ import { describePartitionSide } from './explain/describe-partition-side.ts';
 import { Situation } from './explain/situation.ts';
 import type { ScenarioReport, ScenarioOutcome, SideOutcome } from './scenario-report.ts';
 import { scenarioAfter } from './scenario-steps.ts';
-import type { ApiState, Scenario } from '../verdict.ts';
+import type { ApiState, Scenario, SideState } from '../verdict.ts';
 
 const texts = localizedTexts({
   side: '{place}: {sentence}',
   sides: '{one} {next}',
   more: 'And {count} more {count|side|sides}.',
+  noName: 'Clients cannot resolve the API’s name, because no DNS server is left.',
   twice: 'More than one host holds {addresses}.',
 });
 
@@ -80,23 +82,31 @@ function buildScenarioReport(earlier: Situation, now: Situation): ScenarioReport
   const found = buildScenarioOutcome(earlier, now);
   const sides = found.sides.map((side) => ({
     ...side,
-    consequences: describeConsequences(now, side.state),
+    consequences: describeConsequences(now, side),
   }));
   return { ...found, sides };
 }
 
 function buildScenarioOutcome(earlier: Situation, now: Situation): ScenarioOutcome {
   const { index } = now;
+  const hasControllers = now.sides.some(({ controllers }) => controllers.controllerManager);
   const sides = now.sides.map((state): SideOutcome => {
     const place = describePartitionSide(now, state);
+    const lostServices = lostServicesOn(now, state);
+    const lacksApiName = state.api !== 'unavailable' && isApiNameLost(index, lostServices);
     const said = joinMessagesWith(texts.sides, [
       describeState(index, state),
+      ...(lacksApiName ? [message(texts.noName)] : []),
       ...describeNodesWithoutApi(now, state),
     ]);
     return {
       state,
       place,
       sentence: place === null ? said : message(texts.side, { place, sentence: said }),
+      lostServices,
+      lacksApiName,
+      hasNotReadyWorkers:
+        state.api === 'unavailable' && hasControllers && hasRunningWorker(now, state),
       moves: vipFailovers(earlier, now, state),
       unmoved: vipsKeptByHolder(now, state),
       interruptions: [
@@ -113,6 +123,12 @@ function buildScenarioOutcome(earlier: Situation, now: Situation): ScenarioOutco
     heldTwice,
     returned: earlier.scenario.failed.filter((id) => !now.scenario.failed.includes(id)),
   };
+}
+
+function hasRunningWorker(now: Situation, { hosts }: SideState): boolean {
+  return hosts
+    .flatMap((host) => now.index.componentsOnHost.get(host) ?? [])
+    .some(({ id, kind }) => kind === 'worker' && now.isRunning(id));
 }
 
 function summarySentence(

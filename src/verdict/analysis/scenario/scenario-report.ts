@@ -1,4 +1,5 @@
 import type { Message } from '../../../design/model/message.ts';
+import type { Service } from '../../../design/services/services.ts';
 import type { ApiState, Scenario, SideState } from '../verdict.ts';
 
 /**
@@ -49,6 +50,14 @@ export interface Interruption {
   readonly affects?: 'writes' | 'controllers' | 'open-connections';
 }
 
+/** A service around the cluster that the clients of one side cannot use. */
+export interface LostService extends Pick<Service, 'id' | 'kind' | 'name'> {
+  /** Whether it still runs, on the other side of a cut. */
+  readonly isRunning: boolean;
+  /** IDs of the hosts on which it runs, or else with which it is down. Empty if it failed alone. */
+  readonly hosts: readonly string[];
+}
+
 /** Results for one side of a partition, or for all clients if there is no partition. */
 export interface SideReport {
   readonly state: SideState;
@@ -67,6 +76,11 @@ export interface SideReport {
   readonly unmoved: readonly { readonly endpoint: string; readonly holder: string }[];
   /** Other interruptions during the change (etcd leader, health checks, controllers). */
   readonly interruptions: readonly Interruption[];
+  readonly lostServices: readonly LostService[];
+  /** Whether the API responds here, but clients have no DNS server left to resolve its name. */
+  readonly lacksApiName: boolean;
+  /** Whether workers here still run without the API, and a controller manager marks them NotReady. */
+  readonly hasNotReadyWorkers: boolean;
   /** What still works and what follows (running pods, controllers, evictions). */
   readonly consequences: readonly Message[];
 }

@@ -22,9 +22,29 @@ ruleTester(rule, {
       name: 'an address as the endpoint',
       topology: withDnsServers('10.0.0.53').cluster({ endpoint: '10.0.0.99' }),
     },
+    { name: 'DNS hosts in two zones', topology: withDnsIn('zone-a', 'zone-b') },
+    {
+      name: 'DNS hosts in one zone, and an external server',
+      topology: withDnsIn('zone-a', 'zone-a').with(({ hosts, network }) => {
+        hosts.at(-1)!.addresses = ['10.0.0.53'];
+        network.dnsServers.push('10.0.0.53', '10.9.0.53');
+      }),
+    },
     { name: 'invalid addresses', topology: withDnsServers('dns-1') },
   ],
   invalid: [
+    {
+      name: 'one host with a DNS service, also in a cloud',
+      topology: withDnsIn('zone-a').cluster({ environment: 'aws' }),
+      diagnostics: [{ messageId: 'one', data: { server: 'dns-0' } }],
+      fix: 'none',
+    },
+    {
+      name: 'two DNS hosts in one zone',
+      topology: withDnsIn('zone-a', 'zone-a'),
+      diagnostics: [{ messageId: 'together', data: { place: 'zone-a' } }],
+      fix: 'none',
+    },
     {
       name: 'one server, written twice',
       topology: withDnsServers('10.0.0.53', '10.0.0.53'),
@@ -46,6 +66,26 @@ ruleTester(rule, {
     },
   ],
 });
+
+function withDnsIn(...zones: string[]) {
+  return topology()
+    .zones(3)
+    .stacked(3)
+    .cloudLoadBalancer('other')
+    .with(({ hosts }) => {
+      for (const [at, failureDomain] of zones.entries()) {
+        const id = `dns-${at}`;
+        hosts.push({
+          id,
+          name: id,
+          addresses: [],
+          interface: 'eth0',
+          failureDomain,
+          services: ['DNS'],
+        });
+      }
+    });
+}
 
 function withDnsServers(...servers: string[]) {
   return topology()
