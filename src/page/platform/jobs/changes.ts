@@ -1,3 +1,4 @@
+import { failoverRows } from '../../../report/failover-times.ts';
 import { compareDesigns } from '../../../verdict/advice/compare.ts';
 import {
   compareLosses,
@@ -26,5 +27,9 @@ export function effectsOfChanges({
 
 export function compareDesignsAndLosses({ before, after }: States) {
   const [a, b] = [indexTopology(before), indexTopology(after)];
-  return { comparison: compareDesigns(a, b), losses: compareLosses(a, b) };
+  return {
+    comparison: compareDesigns(a, b),
+    losses: compareLosses(a, b),
+    failover: failoverRows([a, b]),
+  };
 }
