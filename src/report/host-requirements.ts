@@ -12,7 +12,7 @@ import type { FailureDomain, Host } from '../design/model/topology.ts';
 import { joinWithAnd, joinWithOr } from '../design/model/wording/join-list.ts';
 import { pictureName } from '../picture/drawn/names.ts';
 import { allGuessedFacts } from '../verdict/statement/place-facts.ts';
-import { joinSentences, type Inline } from './blocks/inline.ts';
+import { joinSentences } from './blocks/inline.ts';
 import { exportedHostName, namesAsRanges } from './host-sets.ts';
 
 const texts = localizedTexts({
@@ -20,6 +20,8 @@ const texts = localizedTexts({
   create: 'Create every host in the location that “Machines” names for it.',
   workers: 'This includes the workers.',
   moves: 'Only its hypervisor may change, as far as these rules allow.',
+  ownMachine:
+    '{hosts} must {count|be|each be} a separate machine, which shares no hardware with another host of this cluster.',
   pinned: 'Keep each of {hosts} on the hypervisor that “Machines” names for it.',
   apart: 'Keep {hosts} on different hypervisors (anti-affinity rule).',
   apartIf:
@@ -43,26 +45,34 @@ export const sharesNoHypervisor = (index: TopologyIndex, host: Host): boolean =>
 export const roomOfHost = (index: TopologyIndex, host: Host): FailureDomain | undefined =>
   domainChain(index, host.failureDomain).find(({ kind }) => kind !== 'hypervisor');
 
-/** What the team that provides the hosts must ensure, so that the verdict holds. */
-export function hostRequirements(index: TopologyIndex): Inline[] {
+export const listHostNames = (index: TopologyIndex, hosts: readonly Host[]): Message =>
+  joinWithAnd(namesAsRanges(hosts.map((host) => exportedHostName(index, host))));
+
+/** Where each host must be, and which hosts must not meet on a hypervisor. */
+export function placementRequirements(index: TopologyIndex): Message[] {
   const inCloud = isLikelyInCloud(index.topology);
-  const members = hostsOf(index, index.etcdMembers);
   const apartText = (hosts: readonly Host[]): Localized => {
     if (hosts.some((host) => domainOfKind(index, host, 'hypervisor'))) return texts.apart;
     return inCloud ? texts.spread : texts.apartIf;
   };
+  const separate = hostsOf(index, apiComponents(index)).filter((host) =>
+    sharesNoHypervisor(index, host),
+  );
   return [
-    ...locationRequirements(index, inCloud),
+    ...stayRequirement(index, inCloud),
+    ...aboutHosts(index, texts.ownMachine, separate, { count: separate.length }),
     ...placementGroups(index).flatMap(({ hosts, isPinned }) =>
       aboutHosts(index, isPinned ? texts.pinned : apartText(hosts), hosts),
     ),
+  ];
+}
+
+export function etcdDiskRequirements(index: TopologyIndex): Message[] {
+  const members = hostsOf(index, index.etcdMembers);
+  const dedicated = members.filter(({ etcdDisk }) => etcdDisk === 'dedicated');
+  return [
     ...aboutHosts(index, texts.ssd, members),
-    ...aboutHosts(
-      index,
-      texts.dedicated,
-      members.filter(({ etcdDisk }) => etcdDisk === 'dedicated'),
-    ),
-    ...storageRequirements(index, inCloud),
+    ...aboutHosts(index, texts.dedicated, dedicated),
   ];
 }
 
@@ -73,11 +83,10 @@ function aboutHosts(
   hosts: readonly Host[],
   more: MessageData = {},
 ): Message[] {
-  const names = namesAsRanges(hosts.map((host) => exportedHostName(index, host)));
-  return hosts.length > 0 ? [message(text, { ...more, hosts: joinWithAnd(names) })] : [];
+  return hosts.length > 0 ? [message(text, { ...more, hosts: listHostNames(index, hosts) })] : [];
 }
 
-function locationRequirements(index: TopologyIndex, inCloud: boolean): Message[] {
+function stayRequirement(index: TopologyIndex, inCloud: boolean): Message[] {
   const { hosts } = index.topology;
   const isPlaced = (host: Host): boolean => roomOfHost(index, host) !== undefined;
   if (!hosts.some(isPlaced)) return [];
@@ -116,7 +125,8 @@ export function placementGroups(index: TopologyIndex) {
     });
 }
 
-function storageRequirements(index: TopologyIndex, inCloud: boolean): Message[] {
+export function storageRequirements(index: TopologyIndex): Message[] {
+  const inCloud = isLikelyInCloud(index.topology);
   const arrays = domainsOfKind(index, 'storage').filter(({ id }) => index.hostsOn.has(id));
   const names = arrays.map(pictureName);
   const isLocal = ({ storage }: Host): boolean => storage === undefined;

@@ -1,25 +1,19 @@
 import { hostsOf } from '../design/graph/domains.ts';
 import { nameOf } from '../design/graph/name-of.ts';
 import { domainOfKind, votersOf, type TopologyIndex } from '../design/graph/topology-index.ts';
-import { vipHostsOf, virtualIps } from '../design/graph/virtual-ips.ts';
+import { vipHostsOf } from '../design/graph/virtual-ips.ts';
 import { zonesThatNeedLinks } from '../design/graph/zone-links.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
 import { isLikelyInCloud } from '../design/model/network/environment.ts';
-import { hasDevices } from '../design/model/schema/endpoint-traits.ts';
-import type { EtcdCluster, ExternalLoadBalancer, FailureDomain } from '../design/model/topology.ts';
+import type { EtcdCluster, FailureDomain } from '../design/model/topology.ts';
 import { joinWithAnd } from '../design/model/wording/join-list.ts';
 import { pictureName } from '../picture/drawn/names.ts';
 import { longestAllowedRoundTrip } from '../verdict/diagnostics/support/etcd-timing.ts';
 import { joinSentences, type Inline } from './blocks/inline.ts';
 import { hostNetworksOf, type HostNetwork } from './host-networks.ts';
-import { exportedHostName, nameHosts, namesAsRanges } from './host-sets.ts';
-import {
-  apiRecordOf,
-  describeSingleUplinks,
-  isSiteFailoverOpen,
-  siteFailoverRequests,
-} from './network-section.ts';
-import { hasNoRealAddress } from '../design/model/provenance/placeholders.ts';
+import { listHostNames } from './host-requirements.ts';
+import { nameHosts } from './host-sets.ts';
+import { describeSingleUplinks } from './network-section.ts';
 
 const texts = localizedTexts({
   network: 'one layer-2 network',
@@ -37,57 +31,38 @@ const texts = localizedTexts({
   vlans: 'These hosts have different VLAN IDs in the design. Ask the architect which one is right.',
   provider: 'The provider must let the API’s address move between {hosts} by ARP.',
   routes: 'Route between these networks.',
-  reserve: 'Reserve {address} for the VIP {name}, and keep it out of DHCP.',
-  reserveAny: 'Reserve an address for the VIP {name} in the subnet of {hosts}, outside DHCP.',
-  record: 'Point the DNS name {name} to {addresses}.',
-  recordAny: 'Point a DNS name for the API to {addresses}.',
-  appliance: 'Set up the load balancer {name} as “Network” describes.',
-  failover:
-    'Its address must move to another site if one is lost. Tell the architect how it moves.',
   links:
     'Provide independent links between {sites}, so that any two still reach each other while another is down. None of them may have its only uplink in one of the others.',
   roundTrip: 'Keep the round-trip time between {sites} below {most} ms.',
   stated: 'The design expects {times}.',
   time: '{time} ms between {from} and {to}',
-  firewalls: 'Let firewalls pass the traffic that “Connections” lists.',
 });
 
 const mostNames = 8;
 
 const siteNames = (sites: readonly FailureDomain[]) => joinWithAnd(sites.map(pictureName));
 
-/** What the network team must ensure, so that the verdict holds. */
-export function networkRequirements(index: TopologyIndex): Inline[] {
-  if (index.controlPlanes.length === 0) return [];
-  const { endpoints, etcdClusters } = index.topology;
+/** The layer-2 networks of the hosts and VIPs. */
+export function subnetRequirements(index: TopologyIndex): Inline[] {
   const networks = hostNetworksOf(index);
-  const isOnPremises = !isLikelyInCloud(index.topology);
+  // The subnets of a cloud are not layer-2 networks, and “Network” lists them.
+  if (isLikelyInCloud(index.topology))
+    return networks
+      .filter(({ vips }) => vips.length > 0)
+      .map((network) => message(texts.provider, { hosts: vipHostNames(index, network) }));
   return [
-    // The subnets of a cloud are not layer-2 networks, and “Network” lists them.
-    ...networks.flatMap((network) => {
-      if (isOnPremises) return layer2Requirement(index, network);
-      return network.vips.length === 0
-        ? []
-        : message(texts.provider, { hosts: vipHostNames(index, network) });
-    }),
-    ...(isOnPremises && networks.length > 1 ? [texts.routes] : []),
-    ...vipReservations(index),
-    ...endpoints.filter(hasDevices).map((each) => applianceRequirement(index, each)),
-    ...dnsRecords(index),
-    ...linkRequirements(index),
-    ...etcdClusters.flatMap((each) => roundTripLimits(index, each)),
-    texts.firewalls,
+    ...networks.map((network) => layer2Requirement(index, network)),
+    ...(networks.length > 1 ? [texts.routes] : []),
   ];
 }
 
-function vipHostNames(index: TopologyIndex, { vips }: Pick<HostNetwork, 'vips'>): Inline {
-  const holders = new Set(vips.flatMap((vip) => vipHostsOf(index, vip)));
-  return joinWithAnd(namesAsRanges(Array.from(holders, (host) => exportedHostName(index, host))));
+function vipHostNames(index: TopologyIndex, { vips }: HostNetwork): Inline {
+  return listHostNames(index, [...new Set(vips.flatMap((vip) => vipHostsOf(index, vip)))]);
 }
 
 /** Asks for the network whether or not the user has said that the sites share one. */
 function layer2Requirement(index: TopologyIndex, network: HostNetwork): Message {
-  const { subnets, vlans, sites, vips, isJoined } = network;
+  const { subnets, vlans, sites, vips, vipSites, isJoined } = network;
   const cidrs = subnets.map(({ cidr }) => cidr);
   const hosts = nameHosts(index, network.hosts);
   const details = [
@@ -110,46 +85,22 @@ function layer2Requirement(index: TopologyIndex, network: HostNetwork): Message 
   return joinSentences(
     message([texts.unplaced, texts.local][sites.length] ?? across, data),
     vips.length > 0 && message(texts.moves, { hosts: vipHostNames(index, network) }),
-    sites.length > 1 && isJoined === undefined && texts.unconfirmed,
+    // For a VIP between sites, the verdict has this as an open condition.
+    sites.length > 1 && vipSites.length < 2 && isJoined === undefined && texts.unconfirmed,
     vlans.length > 1 && isJoined !== false && texts.vlans,
   );
 }
 
-function vipReservations(index: TopologyIndex): Message[] {
-  return virtualIps(index)
-    .filter((vip) => vipHostsOf(index, vip).length > 0)
-    .map((vip) =>
-      message(hasNoRealAddress(vip) ? texts.reserveAny : texts.reserve, {
-        address: vip.address,
-        name: pictureName(vip),
-        hosts: vipHostNames(index, { vips: [vip] }),
-      }),
-    );
-}
-
-function applianceRequirement(index: TopologyIndex, balancer: ExternalLoadBalancer): Message {
-  const { siteFailover = 'none' } = balancer;
-  return joinSentences(
-    message(texts.appliance, { name: pictureName(balancer) }),
-    siteFailover !== 'none' && siteFailoverRequests[siteFailover],
-    isSiteFailoverOpen(index, balancer) && texts.failover,
-  );
-}
-
-function dnsRecords(index: TopologyIndex): Message[] {
-  const { name, addresses, healthChecks } = apiRecordOf(index);
-  if (addresses === undefined) return [];
-  const text = name === undefined ? texts.recordAny : texts.record;
-  return [joinSentences(message(text, { name: name ?? '', addresses }), healthChecks)];
-}
-
-function linkRequirements(index: TopologyIndex): Message[] {
+export function linkRequirements(index: TopologyIndex): Message[] {
   const zones = zonesThatNeedLinks(index);
   return [
     ...(zones[0] ? [message(texts.links, { sites: siteNames(zones) })] : []),
     ...describeSingleUplinks(index),
   ];
 }
+
+export const roundTripRequirements = (index: TopologyIndex): Message[] =>
+  index.topology.etcdClusters.flatMap((each) => roundTripLimits(index, each));
 
 function roundTripLimits(index: TopologyIndex, cluster: EtcdCluster): Message[] {
   const voters = hostsOf(index, votersOf(index, cluster));

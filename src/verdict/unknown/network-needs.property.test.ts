@@ -11,7 +11,7 @@ import { isRecord } from '../../design/model/utils/is-record.ts';
 import { captionOf } from '../../picture/files/drawn/caption.ts';
 import { hostNetworksOf } from '../../report/host-networks.ts';
 import { typeAddress } from '../../testing/designs/sketch.ts';
-import { networkRequirements } from '../../report/network-requirements.ts';
+import { requirementsFor } from '../../report/requirements.ts';
 import { designFromPastedHosts } from '../../testing/edits/pasted-rows.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
 import { bestRepair } from '../advice/advise.ts';
@@ -100,7 +100,7 @@ it('gives each green template on premises both needs, or only links with a DNS n
 it.each(withNeeds)('shows the needs of $id in the picture and in Requirements', ({ build }) => {
   const index = indexTopology(build());
   expect(captionOf(index, { language: 'en' }).verdict).toContain(en(describeNeeds(judge(index))));
-  const requests = networkRequirements(index).flatMap((each) =>
+  const requests = requirementsFor(index, 'network').flatMap((each) =>
     isRecord(each) && 'text' in each ? en(each as Message) : [],
   );
   for (const { what } of judge(index).needs)
