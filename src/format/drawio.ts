@@ -21,6 +21,8 @@ export interface LabelLine {
   readonly text: string;
   readonly bold?: boolean;
   readonly size?: number;
+  /** Whether it is about a service. An import then does not take it for a role or a host. */
+  readonly isService?: boolean;
 }
 
 /** A shape that other cells can refer to. */
@@ -42,6 +44,9 @@ export interface CellMeaning {
 
 /** The style that marks the legend's layer. */
 export const legendStyle = 'legend=1;';
+
+/** The attribute that marks a label's line about a service. */
+export const serviceMark = 'class="service"';
 
 /**
  * A hash of the cells' labels and connections, to detect edits. Saving in draw.io or moving shapes
@@ -157,7 +162,8 @@ export class DrawioPageWriter {
 }
 
 /** One label line as HTML. The text is escaped here, and again when it becomes an XML attribute. */
-function labelLineHtml({ text, bold = false, size }: LabelLine): string {
+function labelLineHtml({ text, bold = false, size, isService }: LabelLine): string {
   const quoted = bold ? `<b>${xmlText(text)}</b>` : xmlText(text);
-  return size === undefined ? quoted : `<span style="font-size:${size}px">${quoted}</span>`;
+  const mark = isService ? ` ${serviceMark}` : '';
+  return size === undefined ? quoted : `<span${mark} style="font-size:${size}px">${quoted}</span>`;
 }

@@ -8,7 +8,13 @@ import { flowchartLimits, type Flowchart } from '../flowchart.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { designNameOfFile, importParsedDiagram } from '../mermaid/mermaid-file.ts';
 import type { Correction } from '../mermaid/corrections.ts';
-import { withoutLegend, matchesOwnDigest, isMissingEndpointCell } from './own-drawing.ts';
+import {
+  withoutLegend,
+  matchesOwnDigest,
+  isMissingEndpointCell,
+  hasServiceLines,
+  withoutServiceLines,
+} from './own-drawing.ts';
 
 const texts = localizedTexts({
   damaged: 'This draw.io drawing is damaged or too large. Open it in draw.io and save it again.',
@@ -16,6 +22,8 @@ const texts = localizedTexts({
   empty: 'This draw.io drawing has no shapes.',
   morePages:
     'Quorate reads {most} pages of a draw.io file, and did not read {names}. Save {count|this page|these pages} in another file.',
+  services:
+    'The services in this drawing were not imported. To keep them, open the design file, or export the drawing with “Include the design”.',
   tooMany: 'This page has more than {most} shapes and lines, and was not read.',
 });
 
@@ -65,7 +73,9 @@ export function importDrawio(
     const most = flowchartLimits.vertices;
     if (cells.length > most) return failedCandidate(title, message(texts.tooMany, { most }));
     const flowchart = drawioFlowchart(
-      withoutLegend(cells).filter((cell) => !isMissingEndpointCell(cell)),
+      withoutLegend(cells)
+        .filter((cell) => !isMissingEndpointCell(cell))
+        .map(withoutServiceLines),
     );
     if (flowchart === undefined || nestingDepthOf(flowchart) > flowchartLimits.depth) {
       return failedCandidate(title, message(texts.tooDeep, { most: flowchartLimits.depth }));
@@ -75,12 +85,22 @@ export function importDrawio(
       flowchart: { ...flowchart, origin },
       name: (isNamed ? name : designNameOfFile(file)).slice(0, 200),
     };
-    return { ...importParsedDiagram(drawing, 1, corrections), title, line: 1 };
+    const candidate = { ...importParsedDiagram(drawing, 1, corrections), title, line: 1 };
+    return cells.some(hasServiceLines) ? withNote(candidate, message(texts.services)) : candidate;
   });
   const rest = pages.map(({ name }, at) => name || String(at + 1)).slice(mostPages);
   if (rest.length === 0) return read;
   const data = { most: mostPages, names: truncateList(rest), count: rest.length };
   return [...read, failedCandidate(file, message(texts.morePages, data))];
+}
+
+function withNote(candidate: ImportCandidate, note: Message): ImportCandidate {
+  if (!candidate.result.ok) return candidate;
+  const { design } = candidate.result;
+  return {
+    ...candidate,
+    result: { ok: true, design: { ...design, notes: [note, ...design.notes] } },
+  };
 }
 
 /** The largest number of boxes inside each other. */

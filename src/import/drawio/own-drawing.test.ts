@@ -5,6 +5,11 @@ import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { writeDrawio } from '../../picture/files/drawn/drawio.ts';
 import { preparePictureExport } from '../../picture/files/drawn/prepare-picture-export.ts';
+import {
+  withoutServices,
+  withServiceEntries,
+  withServiceHosts,
+} from '../../testing/designs/with-services.ts';
 import { hostileDesign, quickPainter } from '../../testing/outputs/doc-job.ts';
 import { readPictureFile } from '../open/picture-file.ts';
 import { importDrawio } from './drawio-file.ts';
@@ -51,4 +56,20 @@ it.each([
 ])('%s is an edit, or is not', (_, from, to, expected) => {
   expect(pair).toMatch(from);
   expect(isEdited(pair.replace(from, to))).toBe(expected);
+});
+
+it('reads no service as a role, an endpoint or a host, and says that it skips them', () => {
+  const plain = withServiceHosts(withoutServices, [[], []]);
+  const names = ['DNS', 'HAProxy', 'etcd backup', 'master data'];
+  const design = withServiceEntries(
+    { ...plain, hosts: plain.hosts.map((host, at) => ({ ...host, services: [names[at % 4]!] })) },
+    [{ name: 'Load balancer', addresses: ['10.0.0.77'] }, { name: 'VIP' }],
+  );
+  const xml = drawioXmlOf(design);
+  expect([xml.includes('10.0.0.77'), isEdited(xml)]).toEqual([true, false]);
+  const [read, expected] = [xml, drawioXmlOf(plain)].map(
+    (each) => importDrawio(each, 'a.drawio')[0]!.result.design!,
+  );
+  expect(read!.topology).toEqual(expected!.topology);
+  expect(read!.notes[0]!.text.en).toMatch(/^The services in this drawing were not imported/);
 });

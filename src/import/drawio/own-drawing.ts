@@ -1,6 +1,6 @@
 import { componentKinds } from '../../design/model/schema/components.ts';
 import type { ComponentKind } from '../../design/model/topology.ts';
-import { drawioDigest, legendStyle } from '../../format/drawio.ts';
+import { drawioDigest, legendStyle, serviceMark } from '../../format/drawio.ts';
 import { drawioPages, type Cell } from './drawio-pages.ts';
 
 /**
@@ -20,6 +20,16 @@ export function withoutLegend(cells: readonly Cell[]): readonly Cell[] {
   );
   return cells.filter((cell) => !layers.has(cell.parent) || !hasNumericId(cell));
 }
+
+const serviceLine = new RegExp(`<span ${serviceMark}[^<>]*>(?:[^<]|<(?!/?span))*</span>`, 'g');
+
+/** Removes a label's lines about services, because `Ingress` or `DNS` would be read as a role. */
+export const withoutServiceLines = (cell: Cell): Cell => ({
+  ...cell,
+  value: cell.value.replaceAll(serviceLine, ''),
+});
+
+export const hasServiceLines = ({ value }: Cell): boolean => value.includes(serviceMark);
 
 /** Whether somebody has changed labels, shapes or lines since Quorate wrote the drawing. */
 export function wasEdited(xml: string): boolean {

@@ -5,7 +5,8 @@ import { layoutGridOf } from '../../design/layout/grid.ts';
 import { layerRowsOf } from '../../design/layout/layer-rows.ts';
 import { type LayerKey, layerKeyOf, layerOrder } from '../../design/layout/layers.ts';
 import type { Host } from '../../design/model/topology.ts';
-
+import { groupBy } from '../../design/model/utils/group-by.ts';
+import type { ShownService } from '../shown-services.ts';
 import { CardWriter, type RowFacts } from './cards.ts';
 import {
   buildPictureColumns,
@@ -27,7 +28,11 @@ import type { Bar, Card, CardLink, DesignTable, Row, Slot } from './table.ts';
  * Arranges a design as a table: locations are columns, layers are rows, and hosts are cards.
  * `drawTable` sets their boxes later.
  */
-export function designTable(index: TopologyIndex, options: ContentOptions): DesignTable {
+export function designTable(
+  index: TopologyIndex,
+  options: ContentOptions,
+  services: readonly ShownService[] = [],
+): DesignTable {
   const { language, small = false, regionFrame = false } = options;
   const scope = pictureScopeOf(index, options);
 
@@ -45,6 +50,12 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
   const inColumns = above ? scope.hosts.filter((host) => !balancers.includes(host)) : scope.hosts;
   const { columns, columnOf } = buildPictureColumns(index, finder, scope, inColumns, options);
 
+  const servicesOn = groupBy(
+    services.flatMap(({ name, hosts }) => hosts.map(({ id }) => ({ id, name }))),
+    ({ id }) => id,
+  );
+  const serviceNamesOn = ({ id }: Host): string[] =>
+    servicesOn.get(id)?.map(({ name }) => name) ?? [];
   const writer = new CardWriter(index, scope, flows, options, keys);
   const rows = layerRows.map(({ layer: key, hosts, labels }): Row => {
     const marginTextsOf = (layer: LayerKey): LayerWords => {
@@ -64,7 +75,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
     const namesTargets = key !== 'load-balancer' && !joinedBalancers;
     const facts: RowFacts = { key, inside, namesTargets };
     const cards = hosts.map((host) =>
-      writer.buildCard(host, over ? undefined : columnOf(host), facts),
+      writer.buildCard(host, over ? undefined : columnOf(host), facts, serviceNamesOn(host)),
     );
     const slots = keys.flatMap((slot) => {
       const turns = cards.flatMap(({ parts }) =>

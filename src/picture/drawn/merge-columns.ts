@@ -19,7 +19,9 @@ export function mergeEqualColumns(table: DesignTable, language: Language): Desig
     table.rows.flatMap(({ cards }) => cards.filter((card) => card.column === column));
   const groups = groupBy(table.columns, (column) => {
     const { place, region, down, cut } = column;
-    const cards = cardsIn(column).map((card) => `${card.row} ${card.hosts.length} ${lookOf(card)}`);
+    const cards = cardsIn(column).map(
+      (card) => `${card.row} ${card.hosts.length} ${lookOf(card)} ${card.services.join()}`,
+    );
     const linkEnd = table.cutLinks.flat().find((zone) => zone === column.id);
     return [
       place?.kind,

@@ -126,6 +126,12 @@ export interface Card extends Boxed {
   readonly name: string;
   /** Small lines below the name. */
   readonly details: readonly string[];
+  /** The names of the services on its hosts. */
+  readonly services: readonly string[];
+  /** Replaces `name` as the title, if the host has services but no role. See `cardTexts`. */
+  readonly serviceTitle: string;
+  /** Small lines about its services, below the details. */
+  readonly serviceLines: readonly string[];
   readonly parts: readonly CardPart[];
   readonly down: boolean;
   /** Whether it runs, but cannot serve requests. */

@@ -3,6 +3,7 @@ import { nodeAddress, type TopologyIndex } from '../../../design/graph/topology-
 import { shortHostName } from '../../../design/layout/short-names.ts';
 import { inLanguage, type Language } from '../../../design/model/message.ts';
 import { kindNames, type ElementKind } from '../../../design/model/wording/kind-names.ts';
+import { serviceKinds } from '../../../design/services/kinds.ts';
 import type { SvgElement } from '../../../format/svg-element.ts';
 import { drawPictureWithBoxes, type DrawnDesign } from '../../../picture/drawn/draw-picture.ts';
 import type { PictureOptions } from '../../../picture/drawn/options.ts';
@@ -51,7 +52,7 @@ export function drawForEmbed(
   severityOf: Severities,
   { isUpright, ...options }: EmbedLook & EmbedParts & { readonly language: Language },
 ): EmbedDrawing {
-  const { picture, areas } = drawPictureWithBoxes(index, {
+  const { picture, areas, table, externalServices } = drawPictureWithBoxes(index, {
     ...options,
     title: false,
     ...(isUpright && { width: uprightWidth }),
@@ -66,8 +67,19 @@ export function drawForEmbed(
     const words = { kind: inLanguage(kindNames[kind], options.language), label: shown.join(' ') };
     return [{ area, ...words, ...(severity && { severity }) }];
   });
+  const kind = inLanguage(serviceKinds.other.title, options.language);
+  const services = [
+    ...table.rows
+      .flatMap(({ cards }) => cards)
+      .flatMap(({ box, services: names }) => names.map((label) => ({ area: box, kind, label }))),
+    ...externalServices.map(({ box, name, addresses }) => ({
+      area: box,
+      kind,
+      label: [name, ...addresses].join(' '),
+    })),
+  ];
   // The hosts of a shape such as “12 workers” are listed once.
-  const distinct = new Map(shapes.map((shape) => [JSON.stringify(shape), shape]));
+  const distinct = new Map([...shapes, ...services].map((shape) => [JSON.stringify(shape), shape]));
   return { picture, shapes: [...distinct.values()], badges: badgesOf(areas, severityOf) };
 }
 

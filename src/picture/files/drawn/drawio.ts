@@ -9,10 +9,12 @@ import { inLanguage, type Localized } from '../../../design/model/message.ts';
 import { textBoundingBox } from '../../drawn/any-font.ts';
 import { pictureColours, type CardColours, type PictureColours } from '../../drawn/colours.ts';
 import { drawPictureWithBoxes, type DrawnDesign } from '../../drawn/draw-picture.ts';
+import type { ServiceCard } from '../../drawn/draw-services.ts';
 import { countTargetSets } from '../../drawn/draw-table.ts';
 import { joinWithDots, pictureName } from '../../drawn/names.ts';
 import type { PlacedNote } from '../../drawn/note-places.ts';
 import { peerLinesOf } from '../../drawn/peer-lines.ts';
+import { cardTexts, serviceLineStyle } from '../../drawn/service-lines.ts';
 import { left } from '../../drawn/sizes.ts';
 import { middleOf, type Bar, type Card, type Row } from '../../drawn/table.ts';
 import { lightOrDark } from '../draw-svg.ts';
@@ -37,6 +39,12 @@ const roundedStyle = (radius: number): DrawioStyle => ({
   arcSize: 2 * radius,
   whiteSpace: 'wrap',
 });
+const cardTextStyle: DrawioStyle = {
+  align: 'left',
+  verticalAlign: 'top',
+  spacingLeft: 4,
+  spacingTop: 2,
+};
 const containerStyle: DrawioStyle = { container: 1, collapsible: 0 };
 
 class Converter {
@@ -56,6 +64,7 @@ class Converter {
     this.#addLocationFrames();
     for (const bar of endpoints) this.#addEndpointBar(bar);
     for (const card of rows.flatMap(({ cards }) => cards)) this.#addCard(card);
+    for (const card of this.#drawn.externalServices) this.#addExternalService(card);
     this.#addLinks();
     for (const row of rows) this.#addPeerLines(row);
     for (const note of this.#drawn.notes) this.#addNote(note);
@@ -163,17 +172,14 @@ class Converter {
       ...roundedStyle(5),
       ...(parts.length > 0 && containerStyle),
       ...this.#cardStyle(own, own === cards.etcd ? own.ink : text, dashed || unusable),
-      align: 'left',
-      verticalAlign: 'top',
-      spacingLeft: 4,
-      spacingTop: 2,
+      ...cardTextStyle,
       // Store the role in the style. Otherwise only the colour would show it, which an importer
       // cannot interpret.
       shows: kind,
     };
     const shape = this.#page.addShape(
       card.box,
-      cardLabelLines(card.name, card.details),
+      hostLabelLines(card),
       style,
       column && this.#shapes.get(card.inner ?? column),
     );
@@ -191,6 +197,16 @@ class Converter {
       };
       this.#shapes.set(part, this.#page.addShape(area, [{ text: part.text }], look, shape));
     }
+  }
+
+  #addExternalService({ box, name, addresses }: ServiceCard): void {
+    const { cards, text } = this.#colours;
+    const style = {
+      ...roundedStyle(5),
+      ...this.#cardStyle(cards.host, text, true),
+      ...cardTextStyle,
+    };
+    this.#page.addShape(box, cardLabelLines(name, addresses).map(asService), style);
   }
 
   /**
@@ -341,6 +357,18 @@ class Converter {
 
 function cardLabelLines(name: string, details: readonly string[]): readonly LabelLine[] {
   return [{ text: name, bold: true, size: 13 }, ...smallLines(details)];
+}
+
+const asService = (line: LabelLine): LabelLine => ({ ...line, isService: true });
+
+function hostLabelLines(card: Card): readonly LabelLine[] {
+  const { title, lines } = cardTexts(card);
+  return [
+    ...cardLabelLines(title, lines).map((line, at) =>
+      at === 0 && card.serviceTitle !== '' ? asService(line) : line,
+    ),
+    ...card.serviceLines.map((text) => asService({ text, ...serviceLineStyle })),
+  ];
 }
 
 function smallLines(texts: readonly string[]): readonly LabelLine[] {
