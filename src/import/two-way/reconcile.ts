@@ -9,6 +9,7 @@ import { extractLocationLines } from '../mermaid/simplify/flowchart-places.ts';
 import { flattenLayers } from '../mermaid/own-views/layers/flatten-layers.ts';
 import { firstLine } from '../mermaid/shapes/roles.ts';
 import { indexFlowchart, compareCharts } from './comparison.ts';
+import { contextEditNote } from './context-edits.ts';
 import { planWorkerCountEdit } from './counts.ts';
 import { planApplianceEdits } from './device-edits.ts';
 import { planEdgeEdits } from './edges.ts';
@@ -56,6 +57,8 @@ export function reconcileTextEdits(
   known: KnownText,
   typed: Flowchart,
 ): Reconciled {
+  const refusal = view === 'context' ? contextEditNote(known.flowchart, typed) : undefined;
+  if (refusal) return { commands: [], notes: [refusal], topology: base };
   const plan = new TextEdits(base);
   const { flowchart: drawn, shapes: oldShapes } = known;
   const text = withGuestRenames(plan, drawn, typed);
