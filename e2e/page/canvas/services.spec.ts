@@ -13,8 +13,13 @@ test('adds, renames, edits and deletes services', async ({ designer, page }) => 
   await designer.startFrom('stacked-3-zones');
 
   await canvas.dropOnHost('service', 'master-1');
-  await name('Monitoring');
-  await expect(canvas.shape('service', 'Monitoring')).toHaveAccessibleName(/on host master-1/);
+  await name('Log shipper');
+  const shipper = canvas.shape('service', 'Log shipper');
+  await expect(shipper).toHaveAccessibleName(/on host master-1/);
+  await canvas.deselect();
+  await canvas.select(shipper);
+  await expect(inspector.title).toHaveText('Log shipper');
+  await canvas.deselect();
 
   await canvas.paletteEntry('service').press('Enter');
   await name('Harbor');

@@ -10,7 +10,7 @@ import { widthOf } from './text-size.ts';
 /** The most lines of addresses on the card of an external service. */
 export const mostAddressLines = 2;
 
-const card = { leastWidth: 136, mostWidth: 280, besideText: 46, height: 44, line: 15, gap: 12 };
+const card = { leastWidth: 136, mostWidth: 280, besideText: 40, height: 42, line: 19, gap: 12 };
 /** The gap between the design and the external services, beside and without row labels. */
 const stripGap = { wide: 28, column: 8 };
 
@@ -79,8 +79,8 @@ export function externalServiceShapes(
 }
 
 function externalCardWidth(service: Service): number {
-  const addresses = service.addresses.map((each) => widthOf(each, { size: 13 }));
-  // The name is measured at the size that it has when the view is zoomed out.
+  // Texts are measured at the size that they have when the view is zoomed out.
+  const addresses = service.addresses.map((each) => widthOf(each, { size: 17 }));
   const text = Math.max(serviceNameWidth(service, 18), ...addresses);
   return Math.min(card.mostWidth, Math.max(card.leastWidth, Math.ceil(text) + card.besideText));
 }

@@ -53,7 +53,7 @@ export function elementIdOfTarget(target: EventTarget): string | undefined {
     '.react-flow__node, .react-flow__edge.selectable',
   );
   const id = drawn?.dataset['id'];
-  return id === undefined ? undefined : elementOfLine(id);
+  return id !== undefined && drawn instanceof SVGElement ? elementOfLine(id) : id;
 }
 
 /** The cell of Hosts for the text at `target` on the shape `id`, if it is an address or the API's name. */

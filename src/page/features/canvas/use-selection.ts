@@ -27,8 +27,9 @@ export function useSelectionChanges(
       if (simulating && plain && selects.some(({ selected }) => selected)) return;
       const before = session.getState().selection;
       const selection = new Set(existingIds(document.getState().topology, before));
-      for (const { id: line, selected } of selects) {
-        for (const id of elementsShownBy(layout, [elementOfLine(line)])) {
+      for (const { id: drawn, selected } of selects) {
+        const shapeOrLink = layout.shapes.has(drawn) ? drawn : elementOfLine(drawn);
+        for (const id of elementsShownBy(layout, [shapeOrLink])) {
           if (selected) selection.add(id);
           else selection.delete(id);
         }
