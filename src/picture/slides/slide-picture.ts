@@ -14,6 +14,7 @@ import { hexOfVerdictColour, pictureColours } from '../drawn/colours.ts';
 import { drawPicture, pictureFonts } from '../drawn/draw-picture.ts';
 import { scenarioPictureOptions } from '../drawn/scenario-picture-options.ts';
 import { wrapToWidth, type TextStyle } from '../../design/layout/text-size.ts';
+import { shownDesign } from '../shown-design.ts';
 import type { ToldSlide } from './simulate-slide.ts';
 
 /** The number of a slide, the number of all slides, and the name of the design. */
@@ -81,8 +82,9 @@ export function slidePicture(
 ): SvgElement {
   const colours = pictureColours[theme];
   const { ground, text, muted } = colours;
+  const { shownText } = shownDesign(index, true);
   const renderOrEmpty = (each: Message | undefined): string =>
-    each === undefined ? '' : renderOnPage(each, language);
+    each === undefined ? '' : shownText(renderOnPage(each, language));
   const title = plainText(renderOrEmpty(told.title));
   const separator = inLanguage(semicolon, language);
   const steps = told.steps.map(renderOrEmpty).join(separator);
@@ -101,7 +103,7 @@ export function slidePicture(
   ];
   const number = message(placeText, { number: place.number, of: place.of });
   const numbers = wrapStyledLines(renderOrEmpty(number), 200, { size: 18 }, muted);
-  const foot = wrapStyledLines(place.design, room - 200, { size: 18 }, muted);
+  const foot = wrapStyledLines(shownText(place.design), room - 200, { size: 18 }, muted);
   const top = margin / 2 + heightOf(head) + gap;
   const bottom = gap + heightOf(foot) + margin / 2;
   const height = Math.max(usual.height, top + leastPicture + bottom);
