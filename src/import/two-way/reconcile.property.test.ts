@@ -276,8 +276,13 @@ it('adds and removes links to match the text, or says why not', async () => {
         expect(applyCommands(topology, result.commands)).toEqual(result.topology);
         fc.pre(result.notes.length === 0);
         const after = await drawAndParseView(result.topology, view);
+        const before = comparableContentOf(text);
+        // If the active load balancer leaves its VIP, the dotted arrow of a standby becomes solid.
+        const tookOver = (said: string): boolean =>
+          result.commands.some(({ type }) => type === 'leave-endpoint') &&
+          before.includes(said.replace(/ normal$/, ' dotted'));
         const unsaid = comparableContentOf(after).filter(
-          (said) => !comparableContentOf(text).includes(said),
+          (said) => !before.includes(said) && !tookOver(said),
         );
         expect(more.length > 0 || unsaid.length === 0).toBe(true);
       },
