@@ -1,4 +1,5 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import { awsResources, shownState } from '../../../src/testing/imports/terraform-state.ts';
 import { buildWorkbook } from '../../../src/testing/imports/workbook.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
@@ -69,12 +70,16 @@ test('a page with a table keeps its configs', async ({ designer }) => {
   await expect(designer.canvas.shapes('load-balancer')).toHaveCount(1);
 });
 
-test('Terraform files give their masters', async ({ designer }) => {
-  await designer.dropFiles(
-    { name: 'main.tf', content: 'resource "aws_instance" "master" {\n  count = var.masters\n}\n' },
-    { name: 'terraform.tfvars', content: 'masters = 3\n' },
-  );
+test('a Terraform state gives its masters and zones, and no secret', async ({ designer }) => {
+  const host = { user_data: 'kubeadm join 10.99.0.7:6443 --token CANARY' };
+  const content = shownState(...awsResources({ zones: ['eu-west-1a', 'eu-west-1b'], host }));
+  await designer.dropFiles({ name: 'cluster.json', content });
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
+  await expect(designer.page.getByText(/Fails if eu-west-1a is lost/).first()).toBeVisible();
+  const stored = async (): Promise<string> =>
+    JSON.stringify(await designer.page.context().storageState({ indexedDB: true }));
+  await expect.poll(stored).toContain('eu-west-1a');
+  expect(await stored()).not.toMatch(/CANARY|10\.99\./);
 });
 
 test('a draw.io drawing gives its masters', async ({ designer }) => {

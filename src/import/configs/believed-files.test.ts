@@ -6,6 +6,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import { verdictReport } from '../../report/verdict-report.ts';
 import { importedDesign } from '../../testing/imports/host-files.ts';
 import { haproxyFile } from '../../testing/imports/imported.ts';
+import { shownState, threeOf } from '../../testing/imports/terraform-state.ts';
 
 async function designOf(files: Record<string, string>, isInFolder = false): Promise<Topology> {
   const given = Object.entries(files).map(([file, text]) => ({ file, text, isInFolder }));
@@ -104,8 +105,12 @@ it('does not give a VIP to a peer whose own keepalived.conf has another one', as
 
 it.each([
   [
-    'main.tf',
-    'resource "proxmox_vm_qemu" "master" {\n count = 3\n name = "master-${count.index}"\n ipconfig0 = "ip=10.20.0.1${count.index}/22,gw=${var.gateway}"\n}\n',
+    'cluster.json',
+    shownState(
+      ...threeOf('proxmox_vm_qemu.master', (n) => ({
+        ipconfig0: `ip=10.20.0.1${n}/22,gw=10.20.0.1`,
+      })),
+    ),
   ],
   [
     'k0sctl.yaml',

@@ -188,7 +188,7 @@ it.each<[string, Record<string, string>, object]>([
       'hosts.ini': `${inventory}[rke2_agents]\nw1`,
       'site.yml': '- hosts: all\n  tasks:\n  - service: {name: rke2-server, state: started}',
     },
-    { workers: ['w1'], leftOut: ['task w1'] },
+    { workers: ['w1'], leftOut: ['followed hosts.ini:1', 'task w1'] },
   ],
 ])('reads %s', async (_what, files, expected) => {
   const found = await importFiles(files);

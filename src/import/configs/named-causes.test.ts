@@ -5,6 +5,7 @@ import { runToEnd } from '../../design/model/utils/run-to-end.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
 import { haproxyFile, importFiles } from '../../testing/imports/imported.ts';
+import { resource, shownState } from '../../testing/imports/terraform-state.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
 import { etcdPlacementOffers } from '../../design/commands/offers/families/etcd-placement.ts';
@@ -171,11 +172,10 @@ describe('a table', () => {
 });
 
 it('lists the hosts of Terraform that may be in the control plane', async () => {
-  const counts = { master: '3', lb: 'var.open', worker: 'var.open', bastion: '1', zeus: '1' };
-  const text = Object.entries(counts)
-    .map(([name, count]) => `resource "aws_instance" "${name}" {\n  count = ${count}\n}\n`)
-    .join('');
-  expect((await importFiles({ 'main.tf': text })).leftOut).toEqual(['host lb', 'host zeus']);
+  const hosts = ['master', 'worker', 'bastion', 'zeus'].map((name) =>
+    resource(`aws_instance.${name}`, {}),
+  );
+  expect((await importFiles({ 'a.json': shownState(...hosts) })).leftOut).toEqual(['host zeus']);
 });
 
 describe('advice', () => {

@@ -45,7 +45,7 @@ function readFactsFromBundle({ files }: Bundle, path: RegExp): Fact[] {
     .filter((file) => path.test(file.path))
     .flatMap(({ path: file, content }) => {
       const reader = configReaders.find((each) => each.canRead(content, file));
-      const reading = reader && 'read' in reader ? reader.read(content, file) : undefined;
+      const reading = reader?.read(content, file);
       if (reading?.ok !== true) throw new Error(`${file} was not read`);
       return reading.facts;
     });

@@ -1,6 +1,8 @@
 import type { ListChoices } from '../../design/commands/table/list-row.ts';
 import { codeBlocks } from '../markdown-blocks.ts';
-import { configReaders, type AnyReader } from './registry.ts';
+import type { ConfigReader } from './facts.ts';
+import { configReaders } from './registry.ts';
+import { terraformReader } from './terraform/terraform.ts';
 import { hasHeredoc } from './text/shell-text.ts';
 import { hostTableReader } from './tools/host-table.ts';
 import { tablesByCluster } from './tools/table-columns.ts';
@@ -8,7 +10,7 @@ import { tablesByCluster } from './tools/table-columns.ts';
 /** A config within a file, at its original line numbers, with its reader. */
 export interface ConfigPiece {
   readonly text: string;
-  readonly reader: AnyReader;
+  readonly reader: ConfigReader;
   /** Whether it is a code block or table in documentation. */
   readonly isQuoted?: true;
 }
@@ -37,17 +39,17 @@ export function findConfigsInText(
     const tables = whole.includes(hostTableReader) ? tablesByCluster(text, list) : undefined;
     return whole.flatMap((reader) => (tables ?? [text]).map((each) => ({ text: each, reader })));
   }
-  const configsOfCodeBlock = (block: Block, readers: readonly AnyReader[]): ConfigPiece[] =>
+  const configsOfCodeBlock = (block: Block, readers: readonly ConfigReader[]): ConfigPiece[] =>
     readers.map((reader) => ({
       text: '\n'.repeat(block.line - 1) + block.text,
       reader,
       isQuoted: true,
     }));
   const pieces = blocks.flatMap((block) =>
-    // Skips project readers such as Terraform's, because a code block is only a part of a project.
+    // Skips Terraform, because a code block is only a part of a project or a state.
     configsOfCodeBlock(
       block,
-      block.mermaid ? [] : readersFor(block.text, file).filter((each) => 'read' in each),
+      block.mermaid ? [] : readersFor(block.text, file).filter((each) => each !== terraformReader),
     ),
   );
   const isInBlock = ({ line }: Block): boolean =>
@@ -81,9 +83,9 @@ function markdownTablesIn(page: string): Block[] {
  * Returns the first reader that recognises `text`, or all of them if it is a script that writes
  * files.
  */
-function readersFor(text: string, file: string): readonly AnyReader[] {
-  const recognises = (reader: AnyReader): boolean => reader.canRead(text, file);
+function readersFor(text: string, file: string): readonly ConfigReader[] {
+  const recognises = (reader: ConfigReader): boolean => reader.canRead(text, file);
   const first = configReaders.find(recognises);
   if (first === undefined) return [];
-  return 'read' in first && hasHeredoc(text) ? configReaders.filter(recognises) : [first];
+  return first !== terraformReader && hasHeredoc(text) ? configReaders.filter(recognises) : [first];
 }

@@ -1,20 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imports/imported.ts';
+import { resource, shownState, threeOf } from '../../testing/imports/terraform-state.ts';
 import { applyFix } from '../../verdict/diagnostics/fix.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { questionOf } from '../../verdict/unknown/questions.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 
-const azure = `
-resource "azurerm_linux_virtual_machine" "master" { count = 3 }
-resource "azurerm_lb" "api" {
-  frontend_ip_configuration { subnet_id = var.subnet }
-}
-resource "azurerm_lb_rule" "api" {
-  loadbalancer_id = azurerm_lb.api.id
-  frontend_port   = 6443
-}`;
+const azure = shownState(
+  ...threeOf('azurerm_linux_virtual_machine.master', () => ({})),
+  resource('azurerm_lb', { id: 'lb', frontend_ip_configuration: [{ subnet_id: 'subnet' }] }),
+  resource('azurerm_lb_rule', { loadbalancer_id: 'lb', frontend_port: 6443 }),
+);
 
 describe.each<[string, string, Record<string, string>]>([
   [
@@ -35,7 +32,7 @@ describe.each<[string, string, Record<string, string>]>([
     'master-access',
     { 'haproxy.cfg': haproxyFile({ bind: '127.0.0.1:8443' }) },
   ],
-  ['lb/hairpin', 'master-access', { 'main.tf': azure }],
+  ['lb/hairpin', 'master-access', { 'cluster.json': azure }],
 ])('%s after an import', (rule, fact, files) => {
   const open = (design: Topology) => {
     const { diagnostics, unknown } = checkDesign(indexTopology(design));

@@ -28,7 +28,7 @@ const pieces = [
   '<<: *a',
   '\tx: y',
   'resource "aws_instance" "master" {',
-  'count = local.a ? [for a in b : a][*].c : -',
+  '{"format_version":"1.0","terraform_version":"1","values":{"root_module":7}}',
   'machine: { type: controlplane, network: { interfaces: [{ vip: 1 }] } }',
   'tls-san: [a, { b: c }]',
   '{{ x }}',
@@ -47,11 +47,7 @@ it('reads any text, or says why not', async () => {
     fc.property(confused, confused, async (text, other) => {
       for (const reader of configReaders) {
         expect(typeof reader.canRead(text, 'a')).toBe('boolean');
-        const readings =
-          'read' in reader
-            ? [reader.read(text, 'a')]
-            : (await reader.readTogether([{ file: 'a', text }])).map(({ reading }) => reading);
-        expect(typeof readings[0]?.ok).toBe('boolean');
+        expect(typeof reader.read(text, 'a').ok).toBe('boolean');
       }
       isConfig({ file: 'a', text });
       await importConfigs([

@@ -3,7 +3,7 @@ import { ansibleReader } from './tools/ansible.ts';
 import { checkScriptReader } from './load-balancer/check-script.ts';
 import { containerdReader } from './kubernetes/containerd.ts';
 import { etcdReader } from './etcd/etcd.ts';
-import type { ConfigReader, ProjectReader } from './facts.ts';
+import type { ConfigReader } from './facts.ts';
 import { etcdctlReader } from './etcd/etcdctl-output.ts';
 import { haproxyReader } from './load-balancer/haproxy.ts';
 import { collectedReader } from './tools/collected.ts';
@@ -25,15 +25,13 @@ import { rancherReader } from './distributions/rancher.ts';
 import { talosReader } from './distributions/talos.ts';
 import { terraformReader } from './terraform/terraform.ts';
 
-export type AnyReader = ConfigReader | ProjectReader;
-
 /** All supported kinds of config files. The first reader that recognises a file reads it. */
-export const configReaders: readonly AnyReader[] = [
-  // First, because its files are by far the largest and slow to search.
+export const configReaders: readonly ConfigReader[] = [
+  // First, because Terraform's files can embed any other config.
+  terraformReader,
+  // Early, because its files are by far the largest and slow to search.
   withInstallerDetection(kubectlNodesReader),
   collectedReader,
-  // Before the config readers, because Terraform files can embed any config as a template.
-  terraformReader,
   haproxyReader,
   keepalivedReader,
   nginxReader,

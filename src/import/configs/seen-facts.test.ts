@@ -122,7 +122,7 @@ describe('an inventory without masters', () => {
       'k8s/hosts.ini': inventory,
       'k8s/site.yml': '- hosts: m1\n  tasks:\n  - shell: kubeadm init\n',
     });
-    expect([members.length, leftOut]).toEqual([3, []]);
+    expect([members.length, leftOut]).toEqual([3, ['followed k8s/hosts.ini:1']]);
     expect(notes).toContain('no masters in db/a.ini, db/b.ini');
   });
 });

@@ -150,7 +150,7 @@ it.each([
   ['“cp-1, master, Paris”', 'Paris: 2 masters, 60 workers\nLyon: 1 master\netcd is stacked'],
   ['2000 rows', masters + 'w1,worker,10.0.0.3,York\n'.repeat(2_100)],
   ['40 filled columns', masters.replaceAll('\n', `${',x'.repeat(44)}\n`)],
-  ['Terraform file is too long', `locals {\n${'  a = 1\n'.repeat(70_000)}}`],
+  ['terraform show -json', 'variable "zones" {\n  default = ["a", "b"]\n}\n'],
 ])('refuses with the reason: %s', async (reason, text) => {
   await expect(importHostList(text)).rejects.toThrow(reason);
 });

@@ -82,9 +82,14 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
   'no-track-script': [/^Fails if HAProxy on lb1 stops/, ['lb/check-missing']],
   'nopreempt-weight': [/^Fails if HAProxy on lb1 stops/, ['lb/nopreempt-weight']],
   'playbook-with-vip': [
-    /^Fails if HAProxy on edge1 stops/,
+    /^Not confirmed: 1 point of the import\. Fails if HAProxy on edge1 stops/,
     ['lb/check-missing', 'lb/tcp-check'],
-    { members: three, balancers: { length: 2 }, endpoints: ['vip 10.0.0.10'] },
+    {
+      members: three,
+      balancers: { length: 2 },
+      endpoints: ['vip 10.0.0.10'],
+      leftOut: ['followed inventory:1'],
+    },
   ],
   'port-in-the-head-line': [
     /\. Fails if lb-1 is lost, unless there is a second/,

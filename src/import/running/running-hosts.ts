@@ -116,7 +116,7 @@ function parseConfigFiles(files: readonly GivenConfig[]) {
   let lacksKeys = false;
   for (const source of files) {
     for (const { text, reader } of findConfigsInText(source.text, source.file)) {
-      if (!('read' in reader)) continue;
+      if (reader.id === 'terraform') continue;
       const reading = reader.read(text, source.file);
       // Rejects a file with an unset variable, which would show as a false difference, or with a
       // doubtful health check, which could hide a real one.

@@ -40,7 +40,7 @@ describe('a design is incomplete', () => {
     ],
     [
       'the port of the API in variables',
-      { 'a.tfvars': 'elb_api_port = 9443\ndashboard_port = 8443\n' },
+      { 'settings.yml': 'elb_api_port: 9443\ndashboard_port: 8443\n' },
       'port 9443',
     ],
     [

@@ -7,6 +7,7 @@ import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { designWithInstaller } from '../../../testing/generators/arbitrary-installer.ts';
 import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imports/imported.ts';
+import { awsResources, shownState } from '../../../testing/imports/terraform-state.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
 
@@ -270,32 +271,13 @@ spec:
 });
 
 describe('a load balancer in Terraform', () => {
-  const aws = (subnets: string) =>
-    importWithVerdict({
-      'main.tf': `resource "aws_subnet" "k8s" {
-  count             = 4
-  availability_zone = ["a", "b", "c", "d"][count.index]
-}
-resource "aws_instance" "master" {
-  count     = 3
-  subnet_id = aws_subnet.k8s[count.index].id
-}
-resource "aws_lb" "api" {
-  subnets = ${subnets}
-}
-resource "aws_lb_listener" "api" {
-  load_balancer_arn = aws_lb.api.arn
-  port              = 6443
-}
-`,
-    });
-
   it.each([
-    ['[aws_subnet.k8s[0].id]', /^Fails if master-1 is lost/],
-    ['[aws_subnet.k8s[3].id]', /^No request reaches/],
-    ['aws_subnet.k8s[*].id', /^Survives any one host or zone, if etcd runs on the masters$/],
-    ['var.subnets', /^Survives .* “api” runs in the zones of all masters$/],
-  ])('is in the zones of %s', async (subnets, verdict) => {
-    expect((await aws(subnets)).verdict).toMatch(verdict);
+    [['a'], /^Fails if master-1 is lost/],
+    [['d'], /^No request reaches/],
+    [['a', 'b', 'c', 'd'], /^Survives any one host or zone, if etcd runs on the masters$/],
+    [[], /^Survives .* “api” runs in the zones of all masters$/],
+  ])('is in the zones %j', async (balancerZones, verdict) => {
+    const files = { 'cluster.json': shownState(...awsResources({ balancerZones })) };
+    expect((await importWithVerdict(files)).verdict).toMatch(verdict);
   });
 });

@@ -69,7 +69,7 @@ describe('an Ansible project', () => {
     expect(design).toMatchObject({ balancers, endpoints: ['vip 10.0.0.10'] });
     expect(balancerPortsOf(design)).toEqual([8443, 8443]);
     expect(design.alarms).toContain('lb/check-missing');
-    expect(leftOutLabels(design)).toEqual([]);
+    expect(leftOutLabels(design)).toEqual(['followed']);
   });
 
   it.each([
@@ -109,7 +109,7 @@ describe('an Ansible project', () => {
       'roles/balancer/templates/haproxy.cfg.j2': haproxy.replace('.ansible_host', '.own'),
     });
     expect(design.balancers).toEqual(balancers);
-    expect(leftOutLabels(design)).toEqual([]);
+    expect(leftOutLabels(design)).toEqual(['followed']);
   });
 
   it('takes the roles from the commands, whatever the groups are called', async () => {
@@ -140,7 +140,7 @@ describe('an Ansible project', () => {
         '- hosts: fleet\n  tasks:\n  - command: kubeadm join {{ item }}\n    loop: "{{ range(200) }}"\n',
     });
     expect(design.workers).toHaveLength(400);
-    expect(leftOutLabels(design)).toEqual([]);
+    expect(leftOutLabels(design)).toEqual(['followed']);
   });
 
   it('makes no masters of a group such as not_masters', async () => {
@@ -165,7 +165,7 @@ describe('an Ansible project', () => {
     const file = 'roles/balancer/templates/haproxy.cfg.j2';
     const design = await importFiles({ ...project, [file]: haproxy.replace("'masters'", "'all'") });
     expect(design.masters.toSorted()).toEqual(masters);
-    expect(leftOutLabels(design)).toEqual(['backend 10.0.0.11', 'backend 10.0.0.12']);
+    expect(leftOutLabels(design)).toEqual(['followed', 'backend 10.0.0.11', 'backend 10.0.0.12']);
   });
 
   it('is incomplete if a task starts a program whose config is not found', async () => {
@@ -173,7 +173,7 @@ describe('an Ansible project', () => {
       ...project,
       'roles/etcd/tasks/main.yml': `${project['roles/etcd/tasks/main.yml']}- shell: helm install kube-vip charts/kube-vip\n`,
     });
-    expect(leftOutLabels(design)).toEqual(['task kube-vip']);
+    expect(leftOutLabels(design)).toEqual(['followed', 'task kube-vip']);
   });
 
   it('is incomplete if its playbooks use different installers', async () => {
@@ -183,7 +183,7 @@ describe('an Ansible project', () => {
       'a.yml': play('kubeadm init'),
       'b.yml': play('k3s server'),
     });
-    expect(leftOutLabels(design)).toEqual(['installers kubeadm', 'installers k3s']);
+    expect(leftOutLabels(design)).toEqual(['followed', 'installers kubeadm', 'installers k3s']);
   });
 
   it('is incomplete if a template includes itself', async () => {
@@ -199,7 +199,7 @@ describe('an Ansible project', () => {
     const far = project[tasks].replace('src: ', 'src: /home/me/k8s/roles/balancer/templates/');
     const design = await importFiles({ ...project, [tasks]: far });
     expect(balancerPortsOf(design)).toEqual([8443, 8443]);
-    expect(leftOutLabels(design)).toEqual([]);
+    expect(leftOutLabels(design)).toEqual(['followed']);
   });
 
   it('knows the registered results of set_fact', async () => {
@@ -217,7 +217,7 @@ ${project[tasks]}`,
 `,
     });
     expect(design.topology.links.filter(({ kind }) => kind === 'forwards')).toHaveLength(6);
-    expect(leftOutLabels(design)).toEqual([]);
+    expect(leftOutLabels(design)).toEqual(['followed']);
   });
 
   it('takes the address of a worker from the variable that the masters use', async () => {
@@ -233,7 +233,7 @@ ${project[tasks]}`,
     expect(design.workers).toEqual(['w1 10.0.0.31']);
   });
 
-  it('is complete if a condition turns an included role off', async () => {
+  it('misses nothing if a condition turns an included role off', async () => {
     const design = await importFiles({
       ...project,
       'site.yml': `- hosts: masters
@@ -245,7 +245,7 @@ ${project[tasks]}`,
       'group_vars/all.yml': '',
     });
     expect(design.balancers).toEqual([]);
-    expect(leftOutLabels(design)).toEqual([]);
+    expect(leftOutLabels(design)).toEqual(['followed']);
   });
 
   it('gives one design for each inventory', async () => {

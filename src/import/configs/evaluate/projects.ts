@@ -1,4 +1,5 @@
-import type { GivenConfig } from '../facts.ts';
+import type { ConfigNote, GivenConfig } from '../facts.ts';
+import { leftOutNote } from '../text/notes.ts';
 import type { FollowedProject } from './simulate-playbooks.ts';
 import { hasKnownInstaller, looksLikePlaybook } from './playbook-file.ts';
 
@@ -11,4 +12,13 @@ export async function simulateAnsibleProjects(
 ): Promise<FollowedProject[]> {
   if (!files.some(looksLikePlaybook) || hasKnownInstaller(files)) return [];
   return (await import('./simulate-playbooks.ts')).simulatePlaybooks(files);
+}
+
+/**
+ * Asks for a confirmation if {@link simulateAnsibleProjects} followed playbooks without a result.
+ * They can still change the other files, in a task that it missed.
+ */
+export function fruitlessPlaybookNotes(files: readonly GivenConfig[]): ConfigNote[] {
+  const playbook = hasKnownInstaller(files) ? undefined : files.find(looksLikePlaybook);
+  return playbook ? [leftOutNote({ file: playbook.file, line: 1 }, 'followed')] : [];
 }
