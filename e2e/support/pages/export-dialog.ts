@@ -44,7 +44,8 @@ export class ExportDriver {
 
   /** The button in the row of a way. */
   button(way: Way): Locator {
-    return this.root.getByRole('button', { name: label(`export:${way}.name`) });
+    // Matches the case, because the row “Table” also has a button “Copy table”.
+    return this.root.getByRole('button', { name: new RegExp(label(`export:${way}.name`)) });
   }
 
   /** The source of the shown picture. */
