@@ -80,7 +80,7 @@ export function externalServiceShapes(
 
 function externalCardWidth(service: Service): number {
   // Texts are measured at the size that they have when the view is zoomed out.
-  const addresses = service.addresses.map((each) => widthOf(each, { size: 17 }));
+  const addresses = service.addresses.map((each) => widthOf(each, { size: 18.5 }));
   const text = Math.max(serviceNameWidth(service, 18), ...addresses);
   return Math.min(card.mostWidth, Math.max(card.leastWidth, Math.ceil(text) + card.besideText));
 }

@@ -76,7 +76,7 @@ export function SearchList({
   const listId = useId();
   const list = useRef<HTMLDivElement>(null);
   const items = groups.flatMap((group) => group.items);
-  const optionId = (id: string): string => `${listId}-${id}`;
+  const optionId = (id: string): string => `${listId}-${id.replaceAll(' ', '%20')}`;
   // The active item takes the focus of a screen reader, which would then never name the field. So
   // the field refers to that item only after the user has typed or moved.
   const [isUsed, setUsed] = useState(false);

@@ -10,7 +10,8 @@ import {
 } from '../../../../picture/drawn/layer-labels.ts';
 import type { PlayedShape } from '../../../../verdict/analysis/scenario/played-scene.ts';
 
-const title = { en: 'Other services' };
+/** The same as in the picture, whose code the canvas does not load. */
+const title = { en: 'External services' };
 
 /**
  * The simulated state of a service on a card: that of its hosts there, unless one of them is up. A
