@@ -113,6 +113,7 @@ it('edits a host and its only component as one card, with one name', () => {
     'Name',
     'Address',
     'Zone',
+    'Services',
     'Shared storage',
     'Software',
     'Health check',

@@ -17,7 +17,7 @@ export const texts = {
     bySetting: 'from a setting',
     count: '{count} hosts',
   },
-  addresses: { label: 'Addresses', example: 'DNS names or IP addresses' },
+  addresses: { label: 'Addresses', example: 'DNS name or IP' },
   links: {
     title: 'Connections',
     from: 'Used by',
