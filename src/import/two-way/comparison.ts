@@ -10,7 +10,7 @@ export interface TextShape {
   readonly label: string;
   /** Id of the subgraph around it. */
   readonly parent: string | undefined;
-  readonly form: FlowchartVertex['shape'] | 'box';
+  readonly shape: FlowchartVertex['shape'] | 'box';
   readonly classes: readonly string[];
   readonly stated?: StatedFacts | undefined;
 }
@@ -27,21 +27,14 @@ export function indexFlowchart(flowchart: Flowchart): Chart {
   const { boxes, boxOf } = indexSubgraphNesting(flowchart);
   const shapes = new Map<string, TextShape>();
   for (const { id, title, parent } of boxes.values()) {
-    shapes.set(id, { id, box: true, label: title, parent, form: 'box', classes: [] });
+    shapes.set(id, { id, box: true, label: title, parent, shape: 'box', classes: [] });
   }
-  for (const { id, label, shape, classes, stated } of flowchart.vertices) {
+  for (const vertex of flowchart.vertices) {
+    const { id, stated } = vertex;
     // An unnamed component (`on cp-1`) uses its ID as the label, so that renaming its host is not
     // seen as renaming it.
-    const own = stated?.isUnnamed === true ? id : label;
-    shapes.set(id, {
-      id,
-      box: false,
-      label: own,
-      parent: boxOf.get(id),
-      form: shape,
-      classes,
-      stated,
-    });
+    const label = stated?.isUnnamed === true ? id : vertex.label;
+    shapes.set(id, { ...vertex, box: false, label, parent: boxOf.get(id) });
   }
   const children = groupBy([...shapes.values()], ({ parent }) => parent);
   const edgesOf = new Map<string, FlowchartEdge[]>();
@@ -57,6 +50,14 @@ export interface ShapeDifferences {
   readonly before: ReadonlyMap<string, string>;
   readonly added: readonly TextShape[];
   readonly removed: readonly TextShape[];
+}
+
+/** The id that a shape had before the edit. Null for a new shape, and undefined for none. */
+export function earlierIdOf(
+  before: ShapeDifferences['before'],
+  id: string | undefined,
+): string | null | undefined {
+  return id && (before.get(id) ?? null);
 }
 
 /** Matches the shapes of two texts by id, or else by their contents, location and edges. */
@@ -109,8 +110,7 @@ function mayBeRenamedShape(
   a: TextShape,
   b: TextShape,
 ): boolean {
-  const placed = b.parent === undefined ? undefined : (before.get(b.parent) ?? null);
-  if (a.form !== b.form || a.parent !== placed) return false;
+  if (a.shape !== b.shape || a.parent !== earlierIdOf(before, b.parent)) return false;
   if (a.stated?.roles[0] !== b.stated?.roles[0]) return false;
   if (a.box) {
     // A “Replace all” of a host's name also changes the ids of the boxes inside it.

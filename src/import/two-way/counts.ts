@@ -1,4 +1,3 @@
-import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import { firstLine } from '../mermaid/shapes/roles.ts';
@@ -19,14 +18,14 @@ const texts = localizedTexts({
 /**
  * Applies a changed number of workers, if the view shows them as one shape. New workers go to the
  * location with the fewest. A smaller number is rejected, because it does not say which ones go.
- * @param around the element that contains the shape
+ * @param around the elements of the frame around the shape
  * @returns whether the labels are numbers of workers
  */
 export function planWorkerCountEdit(
   plan: TextEdits,
   was: TextShape,
   is: TextShape,
-  around: ShapeMeaning | undefined,
+  around: readonly string[],
 ): boolean {
   const [before, after] = [was, is].map(({ label }) => parseWorkerCount(firstLine(label)));
   if (before === undefined || after === undefined) return false;
@@ -40,7 +39,7 @@ export function planWorkerCountEdit(
     return true;
   }
   const named = findNamedHostOrDomain(plan.index, is.stated?.places ?? [])?.id ?? '';
-  const domain = [named, ...(around?.elements ?? [])].find((id) => plan.index.domains.has(id));
+  const domain = [named, ...around].find((id) => plan.index.domains.has(id));
   for (let n = before; n < after; n += 1) {
     const target = dropTargetOf(plan, domain ?? domainWithFewestWorkers(plan));
     if (plan.run({ type: 'add-component', kind: 'worker', target }, label) === undefined) break;

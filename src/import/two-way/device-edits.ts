@@ -3,7 +3,8 @@ import { localizedTexts } from '../../design/model/message.ts';
 import type { DrawnDevice } from '../mermaid/simplify/flowchart-devices.ts';
 import type { NamedPlaces } from '../mermaid/simplify/flowchart-places.ts';
 import { findNamedHostOrDomain } from './place-edits.ts';
-import type { ComparedTexts } from './text-edits.ts';
+import { earlierIdOf } from './comparison.ts';
+import { type ComparedTexts, elementsOf } from './text-edits.ts';
 
 const texts = localizedTexts({
   noEndpoint: '{name} was not added, because the design has no external load balancer.',
@@ -16,13 +17,13 @@ export function planApplianceEdits(
   edited: readonly DrawnDevice[],
   places: NamedPlaces,
 ): void {
-  const elementsOf = (shape = ''): readonly string[] => shapes.get(shape)?.elements ?? [];
   const domainOf = ({ box }: DrawnDevice): string | undefined =>
-    elementsOf(box).find((id) => plan.index.domains.has(id));
+    elementsOf(shapes, box).find((id) => plan.index.domains.has(id));
   for (const is of edited) {
     if (old.some(({ id }) => id === is.id)) continue;
     const own = plan.index.topology.endpoints.filter(({ kind }) => kind === 'external-lb');
-    const endpoint = (own.find(({ id }) => elementsOf(is.endpoint).includes(id)) ?? own[0])?.id;
+    const endpoint = (own.find(({ id }) => elementsOf(shapes, is.endpoint).includes(id)) ?? own[0])
+      ?.id;
     const { name } = is;
     const failureDomain =
       domainOf(is) ?? findNamedHostOrDomain(plan.index, places.get(is.id) ?? [])?.id;
@@ -39,7 +40,7 @@ export function planApplianceEdits(
       continue;
     }
     if (is.name !== was.name) plan.run({ type: 'rename', id, name: is.name }, is.name);
-    if ((is.box === undefined ? undefined : (before.get(is.box) ?? null)) !== was.box) {
+    if (earlierIdOf(before, is.box) !== was.box) {
       plan.run({ type: 'move-host', host: id, failureDomain: domainOf(is) ?? null }, is.name);
     }
   }

@@ -6,6 +6,7 @@ import type { Link } from '../../design/model/topology.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
 import type { Chart } from './comparison.ts';
 import type { TextEdits, ComparedTexts } from './text-edits.ts';
+import { idsOf } from '../../picture/mermaid/ids.ts';
 
 const texts = localizedTexts({
   implied:
@@ -84,9 +85,7 @@ function linkableIdsOf(index: TopologyIndex, meaning: ShapeMeaning | undefined):
   if (meaning === undefined) return [];
   const own = meaning.elements.filter((id) => !index.hosts.has(id) && index.elements.has(id));
   if (own.length > 0) return own;
-  return meaning.elements.flatMap((id) =>
-    (index.componentsOnHost.get(id) ?? []).map((component) => component.id),
-  );
+  return meaning.elements.flatMap((id) => idsOf(index.componentsOnHost.get(id) ?? []));
 }
 
 function linksBetween({ topology }: TopologyIndex, { left, right }: Line): readonly Link[] {
@@ -107,7 +106,7 @@ function edgeName({ names }: Line): string {
 }
 
 function planEdgeRemoval(plan: TextEdits, line: Line): void {
-  const ids = linksBetween(plan.index, line).map(({ id }) => id);
+  const ids = idsOf(linksBetween(plan.index, line));
   const memberships = vipMembershipsBetween(plan.index, line);
   if (ids.length > 0) plan.run({ type: 'remove', ids }, edgeName(line));
   for (const membership of memberships) {
@@ -168,9 +167,7 @@ function planLinkMode(plan: TextEdits, line: Line, dotted: boolean): void {
  * text shows links of that kind.
  */
 function removeUndrawnLinks({ plan, made, shapes }: ComparedTexts, lines: readonly Line[]): void {
-  const drawn = new Set(
-    lines.flatMap((line) => linksBetween(plan.index, line)).map(({ id }) => id),
-  );
+  const drawn = new Set(idsOf(lines.flatMap((line) => linksBetween(plan.index, line))));
   const visible = new Set(
     [...shapes.values()].flatMap((meaning) => linkableIdsOf(plan.index, meaning)),
   );
@@ -183,7 +180,7 @@ function removeUndrawnLinks({ plan, made, shapes }: ComparedTexts, lines: readon
         const shown = links.filter(({ from, to }) => visible.has(from) && visible.has(to));
         const undrawn = shown.filter((link) => !drawn.has(link.id));
         if (undrawn.length === 0 || undrawn.length === shown.length) continue;
-        plan.run({ type: 'remove', ids: undrawn.map((link) => link.id) }, id);
+        plan.run({ type: 'remove', ids: idsOf(undrawn) }, id);
       }
     }
   }

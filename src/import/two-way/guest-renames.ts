@@ -1,17 +1,17 @@
 import type { Flowchart, FlowchartVertex } from '../flowchart.ts';
-import { layerPatterns } from '../mermaid/own-views/layers/words.ts';
+import { nameAfterOn } from '../mermaid/own-views/layers/words.ts';
 import { firstLine } from '../mermaid/shapes/roles.ts';
 import { parseLocationLine } from '../mermaid/simplify/flowchart-places.ts';
 import { findNamedHostOrDomain } from './place-edits.ts';
 import type { TextEdits } from './text-edits.ts';
+import { mapVertices } from '../mermaid/own-views/vertices.ts';
 
 /** The name in a line such as `on cp-1` or `on host cp-1`. */
 function hostNamedIn({ label }: FlowchartVertex): string | undefined {
-  const { on } = layerPatterns;
   return label.split('\n').flatMap((line) => {
     const place = parseLocationLine(line);
     if (place) return place.kind === 'host' ? place.name : [];
-    return on.test(line) ? line.replace(on, '') : [];
+    return nameAfterOn(line) ?? [];
   })[0];
 }
 
@@ -30,9 +30,8 @@ export function withGuestRenames(plan: TextEdits, drawn: Flowchart, text: Flowch
       return findNamedHostOrDomain(plan.index, [{ kind: 'host', name }]) ? [] : [[was, name]];
     }),
   );
-  const vertices = text.vertices.map((each) => {
+  return mapVertices(text, (each) => {
     const [first = '', ...lines] = each.label.split('\n');
     return { ...each, label: [renames.get(first) ?? first, ...lines].join('\n') };
   });
-  return { ...text, vertices };
 }

@@ -40,7 +40,7 @@ export function planLabelEdit(
   if (is.label.trim() === '') return plan.addNote(texts.noName, { shape: is.id });
   // Refuses a label that equals the ID, which Mermaid gives a shape that appears only in an edge.
   const isBare = is.label === is.id && was.label !== was.id;
-  if (!is.box && isBare && is.form === 'rect' && is.stated?.hasNoRole !== true)
+  if (!is.box && isBare && is.shape === 'rect' && is.stated?.hasNoRole !== true)
     return plan.addNote(texts.noLabel, { shape: is.id });
   const stored = 'name' in element && typeof element.name === 'string' ? element.name : '';
   const { name, suffix } = nameInLabel(index, element.id, stored, was.label);
@@ -115,7 +115,7 @@ function readChangedLabel(
   const between = was.slice(at + name.length, addressAt < 0 ? undefined : addressAt);
   const tail = addressAt < 0 ? '' : was.slice(addressAt + address.length);
   const match = new RegExp(
-    `^${regexWithAnyNumbers(head)}([^\\n]+?)${regexWithAnyNumbers(between)}${addressAt < 0 ? '' : `([^\\n]+?)${regexWithAnyNumbers(tail)}`}$`,
+    `^${escaped(head)}([^\\n]+?)${escaped(between)}${addressAt < 0 ? '' : `([^\\n]+?)${escaped(tail)}`}$`,
     'u',
   ).exec(is);
   if (match !== null) {
@@ -126,15 +126,9 @@ function readChangedLabel(
   return is.includes('\n') ? undefined : { name: is.trim() };
 }
 
-/**
- * Returns a pattern for the text that the view adds around a name. Numbers may differ, because they
- * follow from the design.
- */
-function regexWithAnyNumbers(text: string): string {
-  return text
-    .replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')
-    .replace(/(?<!\d)\d+( [a-z]+?)s?\b/g, '\\d+$1s?')
-    .replace(/\d+/g, '\\d+');
+/** A pattern that matches exactly `text`. */
+function escaped(text: string): string {
+  return text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 }
 
 /** The address that the label of an element can show, and the command that changes it. */

@@ -6,6 +6,7 @@ import { secretMask } from '../../design/model/secrets/secret-patterns.ts';
 import { addressMask } from '../../picture/shown-design.ts';
 import { pickNoteOwner, type DrawnNote } from '../mermaid/simplify/flowchart-notes.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
+import { earlierIdOf } from './comparison.ts';
 import { findNamedHostOrDomain } from './place-edits.ts';
 import type { ComparedTexts } from './text-edits.ts';
 
@@ -49,7 +50,7 @@ export function planNoteEdits(
         plan.addNote(texts.masked, { start: excerptOf(was) });
       else plan.run({ type: 'update-note', id, text: is.text }, excerptOf(is));
     }
-    const place = is.on === undefined ? undefined : (before.get(is.on) ?? null);
+    const place = earlierIdOf(before, is.on);
     if ((place !== was.on || !sameValue(was.places, is.places)) && ownerOf(is) !== note.on) {
       plan.run({ type: 'update-note', id, on: ownerOf(is) ?? null }, excerptOf(is));
     }

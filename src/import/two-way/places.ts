@@ -1,8 +1,8 @@
 import type { Command } from '../../design/commands/command.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
-import type { TextShape } from './comparison.ts';
-import { type TextEdits, type ComparedTexts, dropTargetOf } from './text-edits.ts';
+import { earlierIdOf, type TextShape } from './comparison.ts';
+import { type TextEdits, type ComparedTexts, dropTargetOf, elementsOf } from './text-edits.ts';
 
 const texts = localizedTexts({
   nowhere: '{shape} was not moved, because it cannot be in {place}.',
@@ -31,7 +31,7 @@ function hasChangedSubgraph(
   was: TextShape,
   is: TextShape,
 ): boolean {
-  const place = is.parent === undefined ? undefined : (before.get(is.parent) ?? 'new');
+  const place = earlierIdOf(before, is.parent);
   if (place === was.parent) return false;
   // Leaving a deleted failure domain is not a move, because its contents go to its parent
   // automatically and keep their position.
@@ -49,10 +49,8 @@ function planMove(
   const label = oneLine(text);
   if (!shapes.has(id)) return plan.addNote(texts.summary, { shape: label });
   const { hosts, domains, clusters, components } = plan.index;
-  const elementIn =
-    (shape = '') =>
-    (kind: ReadonlyMap<string, unknown>) =>
-      shapes.get(shape)?.elements.find((each) => kind.has(each));
+  const elementIn = (shape: string | undefined) => (kind: ReadonlyMap<string, unknown>) =>
+    elementsOf(shapes, shape).find((each) => kind.has(each));
   const [host, domain, component] = [hosts, domains, components].map(elementIn(id));
   const [toHost, toDomain, toCluster] = [hosts, domains, clusters].map(elementIn(parent));
   const isLocation = parent === undefined || toDomain !== undefined;
@@ -97,7 +95,7 @@ export function moveToEtcdCluster(
  * Removes the elements of deleted shapes in one step, after everything that stays has moved out.
  */
 export function planShapeRemovals({ plan, before, removed, old, oldShapes }: ComparedTexts): void {
-  const drawn = new Set([...before.values()].flatMap((id) => oldShapes.get(id)?.elements ?? []));
+  const drawn = new Set([...before.values()].flatMap((id) => elementsOf(oldShapes, id)));
   // Removing a cluster also removes its members, so this is allowed only if they were deleted too.
   const hasDrawnMembers = (id: string) =>
     plan.index.clusters.get(id)?.members.some(({ component }) => drawn.has(component));

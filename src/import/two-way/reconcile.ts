@@ -26,7 +26,7 @@ import { planNewShapes } from './new-shapes.ts';
 import { planNoteEdits } from './note-edits.ts';
 import { hiddenLocationsOf, planLocationLabelEdits } from './place-edits.ts';
 import { planSubgraphMoves, planShapeRemovals } from './places.ts';
-import { TextEdits, type ComparedTexts } from './text-edits.ts';
+import { elementsOf, placeOf, TextEdits, type ComparedTexts } from './text-edits.ts';
 import { sameValue } from '../../design/model/utils/same-value.ts';
 
 /** The parsed Mermaid text of a view before the user's edits. */
@@ -63,7 +63,7 @@ export function reconcileTextEdits(
   const { flowchart: drawn, shapes: oldShapes } = known;
   const text = withGuestRenames(plan, drawn, typed);
   const [oldFlat, editedFlat] = [flattenLayers(drawn), flattenLayers(text, drawn)];
-  const editedPlain = withoutRefusedEdits(plan, drawn, text);
+  const editedPlain = withoutRefusedEdits(plan, drawn, text, oldFlat.rest, editedFlat.rest);
   const [oldParts, editedParts] = [splitAnnotations(oldFlat.rest), splitAnnotations(editedPlain)];
   const old = indexFlowchart(oldParts.rest);
   const edited = indexFlowchart(editedParts.rest);
@@ -82,11 +82,8 @@ export function reconcileTextEdits(
   planNewLayerShapes(compared, view === 'cluster' ? hidden[0] : undefined);
   planSubgraphMoves(compared);
   const changed = planLabelAndSettingEdits(compared);
-  const isInFrame = (id: string): boolean => {
-    const box = text.subgraphs.find(({ members }) => members.includes(id));
-    const around = shapes.get(box?.id ?? '')?.elements ?? [];
-    return around.some((each) => plan.index.domains.has(each) || plan.index.hosts.has(each));
-  };
+  const isInFrame = (id: string): boolean =>
+    placeOf(compared, text.subgraphs.find(({ members }) => members.includes(id))?.id) !== undefined;
   // A renamed shape keeps its location even if the label lost it, because users often overwrite the
   // whole label with a new name.
   const isRenamed = (id: string): boolean =>
@@ -128,11 +125,11 @@ function planLabelAndSettingEdits({ plan, old, edited, before, shapes }: Compare
   for (const { was, is } of changed) {
     const meaning = shapes.get(is.id);
     const isCount =
-      meaning === undefined && planWorkerCountEdit(plan, was, is, shapes.get(is.parent ?? ''));
+      meaning === undefined && planWorkerCountEdit(plan, was, is, elementsOf(shapes, is.parent));
     if (!isCount) planLabelEdit(plan, meaning, was, is, relabelled);
   }
   for (const { was, is } of kept)
-    planShapeSettingEdits(plan, shapes.get(is.id)?.elements ?? [], was.stated, is);
+    planShapeSettingEdits(plan, elementsOf(shapes, is.id), was.stated, is);
   return changed;
 }
 

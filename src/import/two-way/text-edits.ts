@@ -89,6 +89,21 @@ export interface ComparedTexts extends ShapeDifferences {
   readonly made: Set<string>;
 }
 
+/** The ids of the elements that a shape represents. */
+export function elementsOf(shapes: ComparedTexts['oldShapes'], shape = ''): readonly string[] {
+  return shapes.get(shape)?.elements ?? [];
+}
+
+/** The host or location that a shape of the edited text represents. */
+export function placeOf(
+  { plan, shapes }: ComparedTexts,
+  shape: string | undefined,
+): string | undefined {
+  return elementsOf(shapes, shape).find(
+    (id) => plan.index.hosts.has(id) || plan.index.domains.has(id),
+  );
+}
+
 /** Puts a component on the host `place`, or else on a new host in the location `place`, if any. */
 export function dropTargetOf({ index }: TextEdits, place: string | undefined): DropTarget {
   if (place === undefined) return {};

@@ -3,11 +3,10 @@ import type { FailureDomain } from '../../design/model/topology.ts';
 import { failureDomainKindNames } from '../../design/model/wording/kind-names.ts';
 import { blankLine } from '../../format/mermaid-label.ts';
 import type { MermaidSubgraph } from '../../format/print-mermaid.ts';
-import { type DiagramWriter, mermaidBox } from './drawing.ts';
-import { labelWidthOf } from './rows.ts';
+import { type DiagramWriter, gapVertex, mermaidBox } from './drawing.ts';
+import { chainsDown, labelWidthOf } from './rows.ts';
 import { summaryPrefix } from './words.ts';
-import { cardVertex } from './zones/cells.ts';
-import { chainsDown, wrappedRow, filledColumn, type FrameContent } from './zones/table.ts';
+import { wrappedRow, filledColumn, type FrameContent } from './zones/table.ts';
 
 /** A frame with the locations and hosts directly in it. */
 export interface LocationFrame {
@@ -39,8 +38,7 @@ const most = { columns: 5, rows: 7, hostsInRow: 6, hostsInColumn: 3 };
  */
 export function arrangePlaces(drawing: DiagramWriter, places: readonly LocationFrame[]) {
   const chains: string[][] = [];
-  const gapId = () => drawing.newId(`${summaryPrefix}gap`);
-  const gap = () => cardVertex(gapId(), blankLine, 'gap');
+  const gap = () => gapVertex(drawing, summaryPrefix);
   // The height of a host's box cannot be matched, so such columns are not filled up.
   const isTable = drawing.options.detail === 'roles';
 
@@ -66,7 +64,7 @@ export function arrangePlaces(drawing: DiagramWriter, places: readonly LocationF
       const look = place ? (depth % 2 === 1 ? 'box' : 'layer') : 'gap';
       const children = cells.length > 0 ? cells.flat() : [gap()];
       return {
-        ...mermaidBox(place?.id ?? gapId(), place?.title ?? blankLine, children, look),
+        ...mermaidBox(place?.id ?? gap().id, place?.title ?? blankLine, children, look),
         direction: isColumn ? 'LR' : 'TB',
       };
     });

@@ -3,9 +3,12 @@ import { apiServersId, kindWords, summaryPrefix } from '../../../picture/mermaid
 import type { Flowchart, FlowchartEdge, FlowchartVertex, StatedFacts } from '../../flowchart.ts';
 import { firstLine } from '../shapes/roles.ts';
 import { parseLocationLine } from '../simplify/flowchart-places.ts';
-import { layerPatterns, softwareSetting } from './layers/words.ts';
+import { layerPatterns, portSetting, softwareSetting } from './layers/words.ts';
 import { domainOfId } from './view-habits.ts';
 import { withRestoredLines } from './layers/shapes.ts';
+import { byId, mapVertices } from './vertices.ts';
+import { indexSubgraphNesting } from '../simplify/outline.ts';
+import { idsOf } from '../../../picture/mermaid/ids.ts';
 
 /** The wording of these views. Chinese is hard-coded, because that locale may not be loaded. */
 const patterns = {
@@ -30,30 +33,21 @@ export function withFactsOfPartialViews(edited: Flowchart, earlier: Flowchart): 
   const read = (flowchart: Flowchart) =>
     withEtcdFacts(withProxyFacts(withActiveBackends(flowchart, earlier)), earlier.countsVotes);
   if (earlier.processes) return read(edited);
-  const labels = new Map(
-    read(earlier).vertices.flatMap(({ id, stated }, at) =>
-      stated ? [[id, earlier.vertices[at]!.label] as const] : [],
-    ),
-  );
-  const vertices = edited.vertices.map((each) => withRestoredLines(each, labels));
-  return read({ ...edited, vertices });
+  const stated = new Set(idsOf(read(earlier).vertices.filter((each) => each.stated)));
+  const before = byId(earlier.vertices.filter(({ id }) => stated.has(id)));
+  return read(mapVertices(edited, (each) => withRestoredLines(each, before)));
 }
 
 /** For an import without the design: reads `3 API servers` as masters, and drops the line below it. */
 export function withCountedMasters(flowchart: Flowchart): Flowchart {
-  const vertices = flowchart.vertices.map((each) =>
+  return mapVertices(flowchart, (each) =>
     each.id === apiServersId ? { ...each, label: each.label.replace(/\D[^]*/, ' masters') } : each,
   );
-  return { ...flowchart, vertices };
 }
 
 /** Dissolves frames that are no locations, and shortens a title such as `rack H1` to the name. */
 export function withPlainFrames(flowchart: Flowchart): Flowchart {
-  const fillers = new Map(
-    flowchart.subgraphs.flatMap((each) =>
-      each.id.startsWith(summaryPrefix) ? [[each.id, each] as const] : [],
-    ),
-  );
+  const fillers = byId(flowchart.subgraphs.filter(({ id }) => id.startsWith(summaryPrefix)));
   const parents = new Map<string, string>();
   // Each is dissolved once, so that frames inside each other cannot loop.
   const contentOf = (id: string): readonly string[] => {
@@ -114,8 +108,7 @@ function withStated(
 
 function proxySettingOf(line: string): StatedFacts['settings'] | undefined {
   const [proxy, digits] = patterns.proxy.exec(line) ?? [];
-  const port = Number(digits);
-  if (proxy) return { ...softwareSetting(proxy), ...(port >= 1 && port <= 65_535 && { port }) };
+  if (proxy) return { ...softwareSetting(proxy), ...portSetting(digits) };
   const healthCheck = (['readyz', 'tcp'] as const).find((each) => patterns[each].test(line));
   return healthCheck && { healthCheck };
 }
@@ -123,10 +116,10 @@ function proxySettingOf(line: string): StatedFacts['settings'] | undefined {
 /** A load balancer has its software, port and health check in its label, or in its host's box. */
 function withProxyFacts(flowchart: Flowchart): Flowchart {
   const inBoxes = groupBy(flowchart.processes ?? [], ({ host }) => host);
-  const framed = new Set(flowchart.subgraphs.flatMap(({ members }) => members));
-  const vertices = flowchart.vertices.map((vertex): FlowchartVertex => {
+  const { boxOf } = indexSubgraphNesting(flowchart);
+  return mapVertices(flowchart, (vertex) => {
     const inBox = inBoxes.get(vertex.id)?.flatMap(({ label }) => label.split('\n'));
-    const isLoose = vertex.shape === 'rect' && !framed.has(vertex.id);
+    const isLoose = vertex.shape === 'rect' && !boxOf.has(vertex.id);
     const lines = inBox ?? (isLoose ? linesBelowName(vertex) : []);
     if (!lines.some((line) => patterns.proxy.test(line))) return vertex;
     const settings = Object.fromEntries(
@@ -142,17 +135,16 @@ function withProxyFacts(flowchart: Flowchart): Flowchart {
             !!proxySettingOf(line) || patterns.active.test(line) || patterns.standby.test(line),
         );
   });
-  return { ...flowchart, vertices };
 }
 
 /** Reads API servers as masters, and the host, vote and cluster of each etcd member. */
 function withEtcdFacts(flowchart: Flowchart, countsVotes = false): Flowchart {
-  const labels = new Map(flowchart.vertices.map(({ id, label }) => [id, label]));
+  const { boxOf, vertices: shapes } = indexSubgraphNesting(flowchart);
   const masters = new Map<string, string>();
   const edges = flowchart.edges.map((edge) => {
     const { label = '', ...plain } = edge;
     if (!patterns.sameHost.test(label)) return edge;
-    masters.set(edge.to, firstLine(labels.get(edge.from) ?? ''));
+    masters.set(edge.to, firstLine(shapes.get(edge.from)?.label ?? ''));
     return plain;
   });
   const clusterOf = (vertex: FlowchartVertex) =>
@@ -173,13 +165,12 @@ function withEtcdFacts(flowchart: Flowchart, countsVotes = false): Flowchart {
       (line) => line === kindWords.etcd || learner.test(line) || patterns.cluster.test(line),
     );
   });
-  const framed = new Set(flowchart.subgraphs.flatMap(({ members }) => members));
-  const named = flowchart.vertices.filter((each) => !framed.has(each.id) && clusterOf(each));
+  const named = flowchart.vertices.filter((each) => !boxOf.has(each.id) && clusterOf(each));
   const clusters = [...groupBy(named, (each) => clusterOf(each) ?? '')].map(([title, members]) => ({
     // The space avoids collisions, because Mermaid IDs cannot contain one.
     id: `cluster ${title}`,
     title,
-    members: members.map(({ id }) => id),
+    members: idsOf(members),
     placement: members.every(({ id }) => masters.has(id))
       ? ('stacked' as const)
       : ('external' as const),

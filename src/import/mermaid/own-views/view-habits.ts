@@ -9,6 +9,7 @@ import { kindWords } from '../../../picture/mermaid/words.ts';
 import type { Flowchart } from '../../flowchart.ts';
 import { firstLine } from '../shapes/roles.ts';
 import { isInside, indexSubgraphNesting } from '../simplify/outline.ts';
+import { idsOf } from '../../../picture/mermaid/ids.ts';
 
 /**
  * Returns the roles from a host label in Quorate's own format: the name, a line of roles, then
@@ -52,7 +53,7 @@ export function withAscendingBoxes(flowchart: Flowchart): Flowchart {
   const { boxOf, boxes } = indexSubgraphNesting(flowchart);
   let { vertices, subgraphs } = flowchart;
   for (const parent of [undefined, ...boxes.keys()]) {
-    const all = flowchart.subgraphs.map(({ id }) => id).filter((id) => boxOf.get(id) === parent);
+    const all = idsOf(flowchart.subgraphs).filter((id) => boxOf.get(id) === parent);
     // Quorate's views declare the hosts in their real order before the subgraphs, so descending
     // positions show reversed boxes. The etcd box comes after those.
     const firsts = all.map((box) =>

@@ -75,20 +75,3 @@ const linesOf = (shape: FrameContent) =>
 export function lineCountOf(cells: ShapeRow): number {
   return Math.max(...cells.flat().map((each) => linesOf(each).length));
 }
-
-/** Chains of ids that put each cell below the one before it, except between `steps`, which have arrows. */
-export function chainsDown(cells: ShapeRow, steps: readonly string[] = []): string[][] {
-  const chains: string[][] = [];
-  const idAt = (cell: readonly FrameContent[], at: number): string => (cell[at] ?? cell.at(-1)!).id;
-  for (const [row, lower] of cells.slice(1).entries()) {
-    const upper = cells[row]!;
-    for (let at = 0; at < Math.max(upper.length, lower.length); at += 1) {
-      const [from, to] = [idAt(upper, at), idAt(lower, at)];
-      if (steps.includes(from) && steps.includes(to)) continue;
-      const chain = chains.find((each) => each.at(-1) === from);
-      if (chain === undefined) chains.push([from, to]);
-      else chain.push(to);
-    }
-  }
-  return chains;
-}

@@ -1,6 +1,6 @@
 import type { FlowchartVertex } from '../../../flowchart.ts';
 import { type LayerHosts, parseLocationOrZone, type TextLayer } from './shapes.ts';
-import { layerPatterns } from './words.ts';
+import { nameAfterOn } from './words.ts';
 
 /**
  * The hosts about which a layered diagram contradicts itself: two lines have the same ID, or a
@@ -11,11 +11,9 @@ export function conflictingHostNames(
   hosts: LayerHosts,
   repeatedIds: readonly string[] = [],
 ): string[] {
-  const { on } = layerPatterns;
   const shapes = layers.flatMap((layer) => layer.shapes);
   const linesOf = ({ label }: FlowchartVertex): string[] => label.split('\n', 30);
-  const hostInLine = (line: string): string | undefined =>
-    on.test(line) ? hosts.findFullName(line.replace(on, '')) : undefined;
+  const hostInLine = (line: string): string | undefined => hosts.findFullName(nameAfterOn(line));
   const locationLinesOf = (shape: FlowchartVertex): string[] =>
     linesOf(shape).filter((line) => !hostInLine(line) && parseLocationOrZone(line));
   const locationsOfHosts = new Map(

@@ -14,7 +14,13 @@ import type {
 import { parseLocationLine } from '../../simplify/flowchart-places.ts';
 import { firstLine } from '../../shapes/roles.ts';
 import { parseWorkerCount } from '../view-habits.ts';
-import { parseEndpointKindWords, layerPatterns, softwareSetting } from './words.ts';
+import {
+  parseEndpointKindWords,
+  layerPatterns,
+  nameAfterOn,
+  portSetting,
+  softwareSetting,
+} from './words.ts';
 
 /**
  * One layer of a layered diagram, such as the masters: its subgraph, and its shapes in text order.
@@ -69,7 +75,8 @@ export class LayerHosts {
    * Returns the full name, with its DNS suffix, of the host called `name`. Undefined if it has no
    * shape.
    */
-  findFullName(name: string): string | undefined {
+  findFullName(name: string | undefined): string | undefined {
+    if (name === undefined) return undefined;
     const keys = [name, ...this.#endings.map((ending) => mermaidId(name + ending))];
     const [shape] = keys.flatMap((key) => this.#byName.get(key) ?? []);
     return shape && this.nameOf(shape);
@@ -112,15 +119,15 @@ const layerPriorityOf = ({ kind }: LayerShapes): number =>
 /**
  * Restores the lower lines of a label that the user replaced with only a new name, so that the edit
  * is just a rename.
- * @param labels the labels before the edit, by the ID of their shape
+ * @param before the shapes before the edit, by ID
  */
 export function withRestoredLines(
   shape: FlowchartVertex,
-  labels: ReadonlyMap<string, string>,
+  before: ReadonlyMap<string, FlowchartVertex>,
 ): FlowchartVertex {
   const { on } = layerPatterns;
   const { id, label } = shape;
-  const [first = '', ...lines] = (labels.get(id) ?? label).split('\n');
+  const [first = '', ...lines] = (before.get(id) ?? shape).label.split('\n');
   if (label.includes('\n') || [id, first, ''].includes(label) || on.test(label)) return shape;
   return { ...shape, label: [label, ...(on.test(first) ? [first] : []), ...lines].join('\n') };
 }
@@ -182,8 +189,8 @@ export function readLayerShape(
   const isUnnamed = on.test(vertex.label);
   const lines = vertex.label.split('\n', 30).slice(isUnnamed ? 0 : 1);
   const locationOfLine = (line: string): NamedPlace | undefined => {
-    if (!on.test(line)) return parseLocationOrZone(line);
-    const name = line.replace(on, '');
+    const name = nameAfterOn(line);
+    if (name === undefined) return parseLocationOrZone(line);
     const host = hosts.findFullName(name);
     return host === undefined
       ? (parseLocationLine(line) ?? { kind: 'host', name })
@@ -240,11 +247,10 @@ export function readLayerEndpoint(vertex: FlowchartVertex): StatedVertex | undef
     .slice(0, last.length - ending.length)
     .replace(/^\[|\]$/g, '')
     .slice(0, 253);
-  const port = Number(digits);
   const settings = {
     ...own,
     ...(endpointKindHas(kind, 'address') && address !== '' && { address }),
-    ...(port >= 1 && port <= 65_535 && { port }),
+    ...portSetting(digits),
   };
   const label = [first.slice(0, at), ...below, address].join('\n').trim();
   return { ...vertex, label, stated: { roles: [kind], places: [], settings } };

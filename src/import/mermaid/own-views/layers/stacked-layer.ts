@@ -8,6 +8,7 @@ import {
 import { firstLine } from '../../shapes/roles.ts';
 import { isNoteShape } from '../../simplify/flowchart-notes.ts';
 import { layerPatterns } from './words.ts';
+import { byId } from '../vertices.ts';
 
 const etcdFrame = 'quorate-stacked-etcd';
 
@@ -19,11 +20,7 @@ export function withOwnEtcdLayer(flowchart: Flowchart): Flowchart {
   const { vertices, edges, subgraphs } = flowchart;
   const frame = subgraphs.find(({ id }) => id.startsWith(layerIds['control-plane']));
   const framed = new Set(frame?.members);
-  const inside = new Map(
-    vertices.flatMap((each) =>
-      framed.has(each.id) && !isNoteShape(each) ? [[each.id, each] as const] : [],
-    ),
-  );
+  const inside = byId(vertices.filter((each) => framed.has(each.id) && !isNoteShape(each)));
   const isCylinder = (id: string): boolean => inside.get(id)?.shape === 'cylinder';
   const isPair = ({ from, to }: FlowchartEdge): boolean =>
     inside.has(from) && inside.has(to) && isCylinder(from) !== isCylinder(to);
