@@ -12,6 +12,7 @@ import {
   joinMessagesWith,
   type Message,
 } from '../../design/model/message.ts';
+import { byId } from '../mermaid/own-views/vertices.ts';
 import { notesInDesign } from '../../design/model/notes.ts';
 import type { Topology, TopologyElement } from '../../design/model/topology.ts';
 
@@ -115,7 +116,7 @@ function nameOf(element: TopologyElement): string {
 }
 
 function diffDesignNotes(before: Topology, after: Topology): DiffKind[] {
-  const old = new Map(notesInDesign(before).map((note) => [note.id, note]));
+  const old = byId(notesInDesign(before));
   const changes = notesInDesign(after).flatMap(({ id, text, on }): DiffKind[] => {
     const was = old.get(id);
     old.delete(id);

@@ -6,6 +6,7 @@ import { secretMask } from '../../design/model/secrets/secret-patterns.ts';
 import { addressMask } from '../../picture/shown-design.ts';
 import { pickNoteOwner, type DrawnNote } from '../mermaid/simplify/flowchart-notes.ts';
 import { oneLine } from '../mermaid/shapes/label-readings.ts';
+import { byId } from '../mermaid/own-views/vertices.ts';
 import { earlierIdOf } from './comparison.ts';
 import { findNamedHostOrDomain } from './place-edits.ts';
 import type { ComparedTexts } from './text-edits.ts';
@@ -30,7 +31,7 @@ export function planNoteEdits(
     findNamedHostOrDomain(withDeviceCards(plan.index), places)?.id ??
     pickNoteOwner(plan.index, (shapes.get(on) ?? oldShapes.get(on))?.elements ?? []);
   const excerptOf = ({ text }: DrawnNote): string => [...oneLine(text)].slice(0, 30).join('');
-  const left = new Map(edited.filter(({ text }) => text !== '').map((note) => [note.id, note]));
+  const left = byId(edited.filter(({ text }) => text !== ''));
   for (const was of old) {
     const is = left.get(was.id);
     left.delete(was.id);

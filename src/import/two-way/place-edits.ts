@@ -4,6 +4,7 @@ import { shortHostName } from '../../design/layout/short-names.ts';
 import { deviceIdOf } from '../../design/model/load-balancing/devices.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { FailureDomain, Host } from '../../design/model/topology.ts';
+import { sameValue } from '../../design/model/utils/same-value.ts';
 import { isSameName } from '../../picture/drawn/names.ts';
 import { sharedLocations } from '../../picture/mermaid/locations.ts';
 import type { NamedPlace } from '../flowchart.ts';
@@ -35,7 +36,7 @@ export function planLocationLabelEdits(
 ): void {
   for (const shape of new Set([...before.keys(), ...edited.keys()])) {
     const [was = [], is = []] = [old.get(before.get(shape) ?? shape), edited.get(shape)];
-    if (JSON.stringify(was) === JSON.stringify(is)) continue;
+    if (sameValue(was, is)) continue;
     const { index } = plan;
     const { elements = [] } = shapes.get(shape) ?? oldShapes.get(shape) ?? {};
     const component = elements.find((id) => index.components.has(id));

@@ -45,9 +45,9 @@ function printFlowchart(flowchart: Flowchart): string {
           id: shape.id,
           label: shape.label,
           shape:
-            shape.form === 'other' || shape.form === 'text' || shape.form === 'box'
+            shape.shape === 'other' || shape.shape === 'text' || shape.shape === 'box'
               ? 'circle'
-              : shape.form,
+              : shape.shape,
         };
   return printMermaidFlowchart({
     direction: flowchart.direction === 'LR' ? 'LR' : 'TD',

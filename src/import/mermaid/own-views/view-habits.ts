@@ -9,6 +9,7 @@ import { kindWords } from '../../../picture/mermaid/words.ts';
 import type { Flowchart } from '../../flowchart.ts';
 import { firstLine } from '../shapes/roles.ts';
 import { isInside, indexSubgraphNesting } from '../simplify/outline.ts';
+import { mapVertices } from './vertices.ts';
 import { idsOf } from '../../../picture/mermaid/ids.ts';
 
 /**
@@ -101,11 +102,10 @@ export function withBalancersOnMasters(flowchart: Flowchart): Flowchart {
     for (const id of box.members) hostLines.set(id, `\non host ${firstLine(host.label)}`);
     return { ...box, title: isNamesake(host.label) ? kindWords['load-balancer'] : name };
   });
-  const vertices = flowchart.vertices.map((each) => ({
+  return mapVertices({ ...flowchart, subgraphs }, (each) => ({
     ...each,
     label: each.label + (hostLines.get(each.id) ?? ''),
   }));
-  return { ...flowchart, vertices, subgraphs };
 }
 
 /** Whether two ids differ only in the number or letter at their end, and the first is lower. */
