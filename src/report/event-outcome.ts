@@ -1,5 +1,6 @@
 /** What one design does after one event, and which open questions decide that. */
 import { masterOfOutsideClients } from '../design/graph/endpoint-target.ts';
+import { hostsLostWith } from '../design/graph/lost-with.ts';
 import { nameInText } from '../design/graph/name-of.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import { devicesIn } from '../design/model/load-balancing/devices.ts';
@@ -8,6 +9,8 @@ import { factKey, type UnknownFact } from '../design/model/provenance/unknown-fa
 import { memoizeWeak } from '../design/model/utils/memoize.ts';
 import { joinWithOr } from '../design/model/wording/join-list.ts';
 import { colourOfStates, type VerdictColour } from '../verdict/analysis/colour-of-states.ts';
+import { hostsOfAllDns } from '../verdict/analysis/dns-hosts.ts';
+import { dnsServicesForApi } from '../verdict/conditions/api-name.ts';
 import { elementsAffectingApi } from '../verdict/analysis/elements.ts';
 import { ScenarioEvaluator } from '../verdict/analysis/evaluate.ts';
 import { failureModelOf } from '../verdict/analysis/structure/failure-model.ts';
@@ -52,8 +55,20 @@ const evaluatorOf = memoizeWeak((index: TopologyIndex) => {
   return new ScenarioEvaluator(model, elementsAffectingApi(model));
 });
 
-const colourAfter = (index: TopologyIndex, loss: Loss): VerdictColour =>
-  colourOfStates([evaluatorOf(index).stateAfter(loss)]);
+function colourAfter(index: TopologyIndex, loss: Loss): VerdictColour {
+  const colour = colourOfStates([evaluatorOf(index).stateAfter(loss)]);
+  return colour === 'green' && losesApiName(index, loss) ? 'amber' : colour;
+}
+
+/** Whether clients need DNS to find the API, and `loss` takes down every DNS server. */
+function losesApiName(index: TopologyIndex, loss: Loss): boolean {
+  const servers = dnsServicesForApi(index).length > 0 ? hostsOfAllDns(index) : [];
+  if (servers.length === 0) return false;
+  const lost = new Set(
+    loss.flatMap((id) => [id, ...hostsLostWith(index, id).map((host) => host.id)]),
+  );
+  return servers.every(({ id }) => lost.has(id));
+}
 
 const rankAfter = (index: TopologyIndex, loss: Loss): number =>
   colourRank[colourAfter(index, loss)];

@@ -72,11 +72,12 @@ export function splitServiceLinks(text: string): string[] {
 export const portNumbers = ({ first, last }: PortRange): string =>
   first === last ? String(first) : `${first}-${last}`;
 
-/** The text that {@link parseServiceLink} reads. */
+/** The text that {@link parseServiceLink} reads. A colon keeps the number in `Registry 2` from being a port. */
 export const printServiceLink = ({ peer, ports }: Pick<ServiceLink, 'peer' | 'ports'>): string =>
-  [peer, ...ports.map((each) => (each.protocol === 'udp' ? 'udp/' : '') + portNumbers(each))].join(
-    ' ',
-  );
+  [
+    / \d+$/.test(peer) ? `${peer}:` : peer,
+    ...ports.map((each) => (each.protocol === 'udp' ? 'udp/' : '') + portNumbers(each)),
+  ].join(' ');
 
 const hostsByPeer = memoizeWeak((index: TopologyIndex): ReadonlyMap<string, readonly Host[]> => {
   const all = hostsOf(index, index.topology.components);

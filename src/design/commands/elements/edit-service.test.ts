@@ -69,3 +69,20 @@ it('describes its changes in words', () => {
   ]);
   expect(details(added, base)).toEqual(['Service Okta: Identity provider → none']);
 });
+
+it('follows a new name in saved scenarios, and in a connection even if it ends with a number', () => {
+  const steps = [{ action: 'fail' as const, targets: ['service:image registry'] }];
+  const before = runCommands(
+    edit(edit(base, 'Image registry'), 'CI', { to: ['image registry 443'] }),
+    {
+      type: 'add-scenario',
+      name: 'No images',
+      steps,
+    },
+  );
+  const after = edit(before, 'Image registry', { name: 'Harbor 2' });
+  expect(after.scenarios.at(-1)?.steps[0]?.targets).toEqual(['service:harbor 2']);
+  expect(servicesOf(indexTopology(after)).at(-1)?.links).toMatchObject([
+    { peer: 'Harbor 2', ports: [{ first: 443 }] },
+  ]);
+});

@@ -143,5 +143,14 @@ function replaceService(
     entry,
   )?.map((each) => withoutUndefined({ ...each, from: follow(each.from), to: follow(each.to) }));
   commands.push({ type: 'update-settings', part: 'network', patch: { services } });
+  for (const { id, steps: old } of name === oldName ? [] : topology.scenarios) {
+    const steps = old.map((step) => ({
+      ...step,
+      targets: step.targets.map((each) =>
+        each === serviceIdOf(oldName) ? serviceIdOf(name) : each,
+      ),
+    }));
+    commands.push({ type: 'update-scenario', id, steps });
+  }
   return { type: 'batch', label, commands };
 }

@@ -13,10 +13,6 @@ const noFailure: Localized = {
   en: 'An address cannot fail. Fail the host or load balancer that holds it.',
 };
 
-const externalService: Localized = {
-  en: 'An external service stays up in a simulation. To fail it, put it on a host.',
-};
-
 export interface Simulating {
   /** Handles a click on a shape or link: fails or restores it. */
   readonly press: (id: string) => void;
@@ -35,7 +31,6 @@ export function useSimulate({ index, layout }: Scene): Simulating {
       const running = simulationIn(session.getState());
       const shape = layout.shapes.get(id);
       const hosts = shape?.hosts ?? shape?.service?.hosts;
-      if (hosts?.length === 0) return notify('info', message(externalService));
       const start = running ?? beginSimulation();
       if (start.firstCutLocation !== null) {
         // Imported only now, so that the canvas does not wait for the failure model at its start.
@@ -44,7 +39,9 @@ export function useSimulate({ index, layout }: Scene): Simulating {
         );
         return;
       }
-      const next = hosts ? toggleAllFailed(start, hosts) : simulateClick(index, start, id);
+      const next = hosts
+        ? toggleAllFailed(start, hosts[0] ? hosts : [id])
+        : simulateClick(index, start, id);
       if (next === undefined) notify('info', message(noFailure));
       else if (running === null) startSimulation(workspace, next);
       else simulate(() => next);

@@ -10,7 +10,7 @@ export const texts = {
   impact: 'Without it:',
   hosts: {
     label: 'Runs on',
-    none: 'External: it runs on no host of this design, so no simulated failure takes it down.',
+    none: 'External: it does not run on a host of this design, so it survives the loss of any of them.',
     add: 'Add a host',
     choose: 'Choose a host',
     remove: 'Remove from {name}',
