@@ -9,7 +9,7 @@ import {
   type Service,
 } from '../design/services/services.ts';
 import { connectionEndOf, type End } from './connection-ends.ts';
-import type { Front, NeededConnection } from './connections.ts';
+import type { Front, NeededConnection } from './needed-connection.ts';
 import type { DownloadServer } from './download-sources.ts';
 import { notStated } from './machines.ts';
 

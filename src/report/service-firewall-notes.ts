@@ -12,7 +12,8 @@ import { servicesOf } from '../design/services/services.ts';
 import type { Inline } from './blocks/inline.ts';
 import type { End } from './connection-ends.ts';
 import { portText } from './connection-table.ts';
-import { networkConnectionsOf, type NeededConnection } from './connections.ts';
+import { networkConnectionsOf } from './connections.ts';
+import type { NeededConnection } from './needed-connection.ts';
 import { nameHosts } from './host-sets.ts';
 
 const texts = localizedTexts({
