@@ -47,7 +47,7 @@ const masters = fileOnEachMaster('/etc/kubernetes/manifests/kube-apiserver.yaml'
   ),
 );
 const kubeVip = podManifest(
-  'image: kube-vip:v1.0.1\n    env: [{ name: cp_enable, value: "true" }, { name: vip_arp, value: "true" }, { name: address, value: 10.0.0.100 }]',
+  'image: kube-vip:v1.0.1\n    env: [{ name: cp_enable, value: "true" }, { name: vip_arp, value: "true" }, { name: address, value: 10.0.0.100 }]\n    args: [manager]\n    securityContext: {capabilities: {add: [NET_ADMIN]}}\n  hostNetwork: true',
 );
 const rke2 = fileOnEachMaster(
   '/etc/rancher/rke2/config.yaml',

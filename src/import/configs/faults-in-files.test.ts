@@ -187,6 +187,10 @@ spec:
             - { name: cp_enable, value: 'true' }
             - { name: lb_enable, value: 'true' }
             - { name: address, value: 10.0.0.100 }
+            - { name: vip_arp, value: 'true' }
+          args: [manager]
+          securityContext: {capabilities: {add: [NET_ADMIN]}}
+      hostNetwork: true
 `;
   const proxy = (lines: string): string =>
     kubeadmConfig(

@@ -87,8 +87,11 @@ const kubeVipFiles = (mode: string, version = 'v1') => ({
   'nodes.txt': nodes,
   'kube-vip.yaml': `kind: Pod
 spec:
+  hostNetwork: true
   containers:
   - image: ghcr.io/kube-vip/kube-vip:${version}
+    args: [manager]
+    securityContext: {capabilities: {add: [NET_ADMIN]}}
     volumeMounts: [{mountPath: /etc/kubernetes/admin.conf}]
     env: [{name: cp_enable, value: "true"}, {name: address, value: 10.0.0.100}, {name: ${mode}, value: "true"}]`,
 });
@@ -111,7 +114,11 @@ const haproxyWithExtraBackend = (last: string): string =>
   haproxyFile({ servers: [...three.map((n) => `m${n} 10.0.0.1${n}:6443`), `x ${last}:6443`] });
 
 it.each<[string, Record<string, string>, object]>([
-  ['an unknown mode', kubeVipFiles('vip_wireguard'), { leftOut: ['setting vip_wireguard'] }],
+  [
+    'an unknown mode',
+    kubeVipFiles('vip_wireguard'),
+    { leftOut: expect.arrayContaining(['setting vip_wireguard']) },
+  ],
   [
     'the VIP as a backend',
     { 'haproxy.cfg': haproxyWithExtraBackend('10.0.0.100'), 'keepalived.conf': keepalivedFile() },

@@ -212,7 +212,7 @@ http-check send hdr Authorization "Bearer ${secret}"`,
         "OWN=hunter2\nK3S_DATASTORE_ENDPOINT='mysql://a:hunter2@db/k3s'\n",
       [`${manifests}/app.yaml`]: 'pass: hunter2',
       [`${manifests}/vip.yaml`]:
-        'kind: DaemonSet\nspec:\n template:\n  spec:\n   containers:\n   - image: kube-vip:v1.0.1\n     env: [{ name: cp_enable, value: "true" }, { name: address, value: 10.0.0.10 }]',
+        'kind: DaemonSet\nspec:\n template:\n  spec:\n   containers:\n   - image: kube-vip:v1.0.1\n     env: [{ name: cp_enable, value: "true" }, { name: vip_arp, value: "true" }, { name: address, value: 10.0.0.10 }]\n     args: [manager]\n     securityContext: {capabilities: {add: [NET_ADMIN]}}\n   hostNetwork: true',
     };
     hosts.addToHost(
       '10.0.0.11',

@@ -27,11 +27,15 @@ const kubeVip = `apiVersion: v1
 kind: Pod
 metadata: { name: kube-vip }
 spec:
+  hostNetwork: true
   containers:
     - name: kube-vip
+      args: [manager]
+      securityContext: {capabilities: {add: [NET_ADMIN]}}
       image: ghcr.io/kube-vip/kube-vip:v1.0.0
       env:
         - { name: address, value: 10.0.0.100 }
+        - { name: vip_arp, value: "true" }
         - { name: cp_enable, value: "true" }
 `;
 const withoutCheck = keepalivedFile().replace(/track_script \{[^}]*\}/, '');

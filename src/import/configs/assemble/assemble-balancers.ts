@@ -7,6 +7,7 @@ import { isLoopback } from '../text/address-port.ts';
 import { isNodeLocal, type Evidence } from './evidence.ts';
 import type { FileLine, ProxyFact, ProxyAnswers } from '../facts.ts';
 import { roleOfName } from '../text/role-of-name.ts';
+import { markUnfitBinds } from './host-values.ts';
 import { formatFileLine, type KnownHost } from './known-hosts.ts';
 import { notBoundToVipFaults } from './vip-faults.ts';
 import { lvsNatFaults, proxylessVipSettings } from './without-proxy.ts';
@@ -156,6 +157,7 @@ function balancerFromConfig(
   const isLoop = proxy.backends.length === 0;
   if (isLoop) for (const master of evidence.masters) backends.set(master, false);
   const isBound = proxy.boundTo.some((each) => evidence.virtual.has(canonicalIp(each) ?? ''));
+  markUnfitBinds(evidence, machine, proxy, isBound);
   const { mode, faults = [], ...stated } = proxy.settings;
   const settings = {
     ...stated,

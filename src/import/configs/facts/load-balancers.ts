@@ -4,6 +4,7 @@ import type {
   LoadBalancer,
   VipEndpoint,
 } from '../../../design/model/topology.ts';
+import type { AddressPort } from '../text/address-port.ts';
 import type { Answered, FileLine, HostReference } from './common.ts';
 import type { PlacesInFact } from './hosts.ts';
 
@@ -38,6 +39,11 @@ export interface ProxyFact {
    * them.
    */
   readonly openPorts?: readonly number[];
+  /** All addresses that HAProxy binds, also for other services, each with the words of its line. */
+  readonly binds?: readonly (AddressPort & {
+    readonly line: number;
+    readonly words: readonly string[];
+  })[];
   readonly settings: ProxyAnswers;
   /** Seconds to wait for a connection to a backend. */
   readonly connectTimeout?: number;
@@ -101,6 +107,10 @@ export interface VirtualAddressFact {
   readonly software?: LoadBalancer['software'];
   /** A digest of what VRRP 2 sends as its password, for comparing hosts. Empty without one. */
   readonly password?: string;
+  /** Settings that the design has only once, by keyword. An unknown value is undefined. */
+  readonly mustMatch?: Readonly<
+    Record<string, readonly [value: unknown, line?: number | undefined]>
+  >;
   /** Whether kube-vip also balances the connections, with IPVS. */
   readonly usesIpvs?: true;
   /** Of a manifest of kube-vip: whether it renews its lease only at the API server on its own host. */

@@ -9,6 +9,8 @@ export function parseKeepalived(text: string): readonly Statement[] {
   for (const [at, line] of text.split('\n').entries()) {
     for (const [word] of line.matchAll(/"[^"]*"?|[!#].*|[^\s"!#]+/g)) {
       if (/^[!#]/.test(word)) break;
+      // An unclosed quote becomes a statement of its own, which has no known form.
+      if (/^"[^"]*$/.test(word)) tree.addStray('"', at + 1);
       if (word.startsWith('"')) tree.addWord(word.replaceAll('"', ''), at + 1);
       else addUnquoted(tree, word, at + 1);
     }

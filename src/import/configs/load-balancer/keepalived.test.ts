@@ -63,6 +63,7 @@ it('reads the members, the address and the check of a VIP', () => {
       },
       command: 'killall -0 haproxy',
       software: 'haproxy',
+      mustMatch: expect.objectContaining({ weight: [-20] }),
       password: expect.stringMatching(/^[0-9a-f]{64}$/),
     },
   ]);
@@ -98,7 +99,10 @@ it('reports the ignored part of a password, but never the password', () => {
   expect(said('ab#cdefg')).toEqual([expect.stringMatching(/^24 .*starts a comment/)]);
   expect(said('"ab#cdefg"')).toEqual([]);
   const wrong = readKeepalived(usual.replace('auth_type PASS', 'auth_type PASS;'));
-  expect(wrong.notes).toEqual([expect.stringMatching(/^23 .*“PASS;”/)]);
+  expect(wrong.notes).toEqual([
+    expect.stringMatching(/^23 .*“auth_type”/),
+    expect.stringMatching(/^23 .*“PASS;”/),
+  ]);
 });
 
 it('reads the masters if keepalived itself balances connections', () => {
@@ -109,6 +113,8 @@ it('reads the masters if keepalived itself balances connections', () => {
     10.0.0.100
     10.0.0.101
   }
+  interface eth0
+  virtual_router_id 51
 }
 virtual_server 10.0.0.100 6443 {
   lb_kind DR

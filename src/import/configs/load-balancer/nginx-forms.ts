@@ -3,9 +3,10 @@ import { Forms, markUnknownStatements, type Contradiction } from './known-forms.
 import { findStatements, type Statement } from './statements.ts';
 
 const time = String.raw`(\d{1,9}(ms|[smhdw]))*\d{1,9}(ms|[smhdw])?`;
-const errorLog = 'error_log WORD( (debug|info|notice|warn|error|crit))?';
+const log = '(PATH|(logs/)?NAME|syslog:WORD)';
+const errorLog = `error_log ${log}( (debug|info|notice|warn|error|crit))?`;
 const logs = `${errorLog}
-  access_log (off|WORD NAME)`;
+  access_log (off|${log} NAME)`;
 const ofLayers = `${logs}
   log_format NAME .+
   include WORD

@@ -93,6 +93,11 @@ export class StatementTree {
     this.#add({ words: [';'], line: this.#line });
   }
 
+  /** Adds a character that is out of place as a statement, without ending the current one. */
+  addStray(character: string, line: number): void {
+    this.#open.at(-1)?.push({ words: [character], line });
+  }
+
   closeBlock(line: number): void {
     this.endStatement();
     if (this.#open.length > 1) this.#open.pop();

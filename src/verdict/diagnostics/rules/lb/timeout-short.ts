@@ -33,7 +33,8 @@ export const rule = ruleOnForwarder({
     'Measured: HAProxy 2.6 with timeout tunnel 8s cut a watch at 8.1 s; NGINX 1.22 exactly at proxy_timeout',
   ],
   wrong: (loadBalancer) => {
-    const { idleTimeout: seconds } = loadBalancerSettings(loadBalancer);
+    // The settings round up to the shortest time that can be exported, but an import can have less.
+    const seconds = loadBalancer.idleTimeout || loadBalancerSettings(loadBalancer).idleTimeout;
     return seconds < thresholds.idle.value && { data: { seconds } };
   },
   fix: {
