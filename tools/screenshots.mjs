@@ -163,7 +163,7 @@ function drawFirstCluster() {
 }
 
 drawFirstCluster();
-quorate('render', '--update', 'docs/examples/README.md', 'docs/examples/README.zh-CN.md');
+quorate('render', '--update', 'docs/examples');
 
 const found = findBrowser();
 if ('missing' in found) throw new Error(found.missing);

@@ -181,6 +181,14 @@ it('“Put diagrams into your docs” shows the Mermaid text, and keeps a pictur
   expect(read(`docs/${picture}`)).toContain('cp-1');
 });
 
+it('“Write the design document” adds services, and fills a page', () => {
+  mkdirSync(path.join(folder, 'docs'), { recursive: true });
+  save('docs/platform.md', blocksOf('design-document', 'markdown'));
+  followed('design-document');
+  expect(read('docs/platform.md')).toMatch(/Keycloak.*harbor-1/s);
+  expect(read('firewall.csv')).toContain('bastion-1');
+});
+
 it('the example pages are up to date', async () => {
   const examples = path.join(root, 'docs/examples');
   const template = templates.find(({ id }) => id === 'stacked-3-zones');
@@ -190,8 +198,8 @@ it('the example pages are up to date', async () => {
   // The newest patch release changes too often to rewrite the example each time.
   design.cluster.kubernetesVersion = saved.cluster.kubernetesVersion;
   expect(saved).toEqual(JSON.parse(writeDocument(design)));
-  const pages = requiredLanguageCases('README.md', 'README.zh-CN.md').map((name) =>
-    path.join(examples, name),
+  const pages = requiredLanguageCases('md', 'zh-CN.md').flatMap((ending) =>
+    ['README', 'architecture'].map((name) => path.join(examples, `${name}.${ending}`)),
   );
   expect(await quorate(['render', '--check', ...pages])).toEqual({ status: 0, out: '', err: '' });
 });
