@@ -1,5 +1,6 @@
 import { ipFamily } from '../../../design/model/network/ip.ts';
 import { diagramClasses } from '../../../picture/mermaid/classes.ts';
+import { apiServersId } from '../../../picture/mermaid/words.ts';
 import { parseWorkerCount, rolesInHostLabel } from '../own-views/view-habits.ts';
 import { interpretationOf } from '../simplify/drawing.ts';
 import type { Recognised } from './recognised.ts';
@@ -27,7 +28,8 @@ export function isCertainDiagram({ drawing, parts }: Recognised): boolean {
         interpretationOf(drawing, id).roles.length > 0 ||
         classes.includes(diagramClasses.host.name) ||
         /\((?:direct|直连)\)$/.test(name);
-      const isNamed = hasRole && (ownName.test(name) || parseWorkerCount(name) !== undefined);
+      const isCount = id === apiServersId || parseWorkerCount(name) !== undefined;
+      const isNamed = hasRole && (ownName.test(name) || isCount);
       return isCorrected(id) || ((stated !== undefined || isNamed) && lines.every(isOwnDetail));
     })
   );
