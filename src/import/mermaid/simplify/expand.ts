@@ -4,7 +4,7 @@ import type {
   FlowchartSubgraph,
   FlowchartVertex,
 } from '../../flowchart.ts';
-import { singularLabel, componentOfRole, type LabelRole } from '../shapes/labels.ts';
+import { listedNames, singularLabel, componentOfRole, type LabelRole } from '../shapes/labels.ts';
 import type { Outline } from './outline.ts';
 import type { ShapeReading } from '../shapes/reading.ts';
 import {
@@ -348,7 +348,7 @@ class Expander implements Expansion {
 function numberedLabel(label: string, n: number, address?: string): string {
   const name =
     shapeNameFromLabel(firstLine(singularLabel(label))) || shapeNameFromLabel(singularLabel(label));
-  const shown = `${name} ${n}`.trim();
+  const shown = listedNames(label)[n - 1] ?? `${name} ${n}`.trim();
   return address === undefined ? shown : `${shown}\n${address}`;
 }
 
