@@ -216,13 +216,16 @@ describe('a missing line is unknown', () => {
 describe('a diagram that Quorate did not draw', () => {
   const marksOf = ({ result }: ImportCandidate) => result.design?.topology.checks.leftOut;
 
-  it('needs one confirmation, and keeps each whole label for it', async () => {
+  it('needs a confirmation, and keeps each whole label for it', async () => {
     const label = 'cp-4<br/>master + etcd<br/>(ordered, not delivered)';
     const candidate = await open([
       `${vip} --> ${threeStacked} & d["${label}"]`,
       'a -. same chassis .- b',
     ]);
-    expect(marksOf(candidate)).toEqual([{ kind: 'guessed-drawing', place: 'drawing' }]);
+    expect(marksOf(candidate)).toEqual([
+      { kind: 'guessed-drawing', place: 'drawing' },
+      { kind: 'label-words', place: 'drawing', about: 'cp-4' },
+    ]);
     const { shapes, guesses = [] } = candidate.result.design!;
     expect(shapes.at(-1)).toMatchObject({
       label: saying('not delivered'),

@@ -21,7 +21,7 @@ export async function openText(
 /** The design after the user has confirmed the reading of its diagram, but no other mark. */
 export function withDrawingConfirmed(topology: Topology): Topology {
   const { leftOut: all = [], ...checks } = topology.checks;
-  const leftOut = all.filter(({ kind }) => kind !== 'guessed-drawing');
+  const leftOut = all.filter(({ kind }) => kind !== 'guessed-drawing' && kind !== 'label-words');
   return { ...topology, checks: leftOut.length > 0 ? { ...checks, leftOut } : checks };
 }
 

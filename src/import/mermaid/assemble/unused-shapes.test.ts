@@ -141,5 +141,6 @@ it.each(smallDesigns)('asks about no shape in a view of %s', async (_, each) => 
     const { topology } = readFlowchart(await flowchartOf(text), 'test').design;
     const asked = placementUnknowns(indexTopology(topology)).flatMap(({ column }) => column ?? []);
     expect({ id, asked }).toEqual({ id, asked: [] });
+    expect(topology.checks.leftOut?.map(({ kind }) => kind) ?? []).not.toContain('label-words');
   }
 });

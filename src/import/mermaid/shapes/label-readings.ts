@@ -56,11 +56,13 @@ export function includesRole(roles: readonly LabelRole[], whole: ShapeRole): boo
 const login = /(?<=\b(?:root|admin(?:istrator)?) ?[/:] ?)(?=\S*\d)(?=\S*[a-z])\S{6,}/gi;
 
 /** A label on one short line. It has no passwords, because the design stores unused labels. */
-export function oneLine(label: string): string {
+export const oneLine = (label: string): string => maskedLine(label).slice(0, 80);
+
+export function maskedLine(label: string): string {
   const line = label.slice(0, 400).replaceAll('\n', ' ').replace(login, secretMask);
   return replaceSecretsInText(
     line,
     () => false,
     () => secretMask,
-  ).slice(0, 80);
+  );
 }
