@@ -28,7 +28,7 @@ import { requestedDesign, serviceConnectionNotes } from './hand-over.ts';
 import { designForTables } from './hidden-addresses.ts';
 import { hostOrderSection } from './machines.ts';
 import { networkSection } from './network-section.ts';
-import { htmlFile } from './page-file.ts';
+import { htmlFileOfBlocks } from './page-file.ts';
 import {
   placeholderAddressNotes,
   placeholderParagraph,
@@ -65,21 +65,21 @@ interface TableView {
   readonly notes?: (index: TopologyIndex) => readonly Inline[];
 }
 
-const requested = (design: TopologyIndex): TopologyIndex => requestedDesign(design).index;
+const requestedIndex = (design: TopologyIndex): TopologyIndex => requestedDesign(design).index;
 
 const tableViews: Readonly<Record<TableViewId, TableView>> = {
   machines: {
     section: (index, { language, hasAddresses }) =>
-      hostOrderSection(requested(index), language, hasAddresses),
+      hostOrderSection(requestedIndex(index), language, hasAddresses),
     empty: texts.noHosts,
   },
   network: {
     section: (index, { language }) =>
-      index.hosts.size > 0 && networkSection(requested(index), language),
+      index.hosts.size > 0 && networkSection(requestedIndex(index), language),
     empty: texts.noHosts,
   },
   services: {
-    section: (index, { hasAddresses }) => servicesSection(requested(index), hasAddresses),
+    section: (index, { hasAddresses }) => servicesSection(requestedIndex(index), hasAddresses),
     empty: texts.noServices,
   },
   connections: {
@@ -144,7 +144,7 @@ export function printTableView(
   // `printForHugo` suits all Markdown, because MDX evaluates braces too.
   const text =
     format === 'html'
-      ? htmlFile(inLanguage(tableViewTitles[id], language), marked, language)
+      ? htmlFileOfBlocks(inLanguage(tableViewTitles[id], language), marked, language)
       : (format === 'asciidoc' ? printAsciidoc : printForHugo)(marked, language);
   return { text, warnings: placeholderAddressNotes(topology, text), notes: remarks };
 }

@@ -8,7 +8,10 @@ import type { Topology } from '../../design/model/topology.ts';
 import { unfilledValuesOf } from '../../design/site/open-values.ts';
 import { chooseInstaller } from '../../testing/designs/distribution-designs.ts';
 import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
-import { arbitraryServices, withServices } from '../../testing/generators/arbitrary-services.ts';
+import {
+  arbitraryServices,
+  withPlacedServices,
+} from '../../testing/generators/arbitrary-services.ts';
 import { stackedDesign } from '../../testing/plans/planned.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
@@ -59,7 +62,7 @@ describe.each(installerIds)('with the installer %s, services other than DNS', (i
   const seed = 175 + installerIds.indexOf(installer);
   const pairs = fc.tuple(designs, arbitraryServices()).map(([drawn, services]) => {
     const design = chooseInstaller(installer, drawn);
-    return [design, withServices(design, services)] as const;
+    return [design, withPlacedServices(design, services)] as const;
   });
 
   it('and their hosts leave the verdict, the problems and the values to fill in unchanged', async () => {

@@ -5,7 +5,7 @@ import { runToEnd } from '../../design/model/utils/run-to-end.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
 import { haproxyFile, importFiles } from '../../testing/imports/imported.ts';
-import { resource, shownState } from '../../testing/imports/terraform-state.ts';
+import { shownResource, shownState } from '../../testing/imports/terraform-state.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
 import { etcdPlacementOffers } from '../../design/commands/offers/families/etcd-placement.ts';
@@ -173,7 +173,7 @@ describe('a table', () => {
 
 it('lists the hosts of Terraform that may be in the control plane', async () => {
   const hosts = ['master', 'worker', 'bastion', 'zeus'].map((name) =>
-    resource(`aws_instance.${name}`, {}),
+    shownResource(`aws_instance.${name}`, {}),
   );
   expect((await importFiles({ 'a.json': shownState(...hosts) })).leftOut).toEqual(['host zeus']);
 });

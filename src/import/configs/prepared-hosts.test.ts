@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imports/imported.ts';
-import { resource, shownState, threeOf } from '../../testing/imports/terraform-state.ts';
+import { shownResource, shownState, threeOf } from '../../testing/imports/terraform-state.ts';
 import { applyFix } from '../../verdict/diagnostics/fix.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { questionOf } from '../../verdict/unknown/questions.ts';
@@ -9,8 +9,8 @@ import type { Topology } from '../../design/model/topology.ts';
 
 const azure = shownState(
   ...threeOf('azurerm_linux_virtual_machine.master', () => ({})),
-  resource('azurerm_lb', { id: 'lb', frontend_ip_configuration: [{ subnet_id: 'subnet' }] }),
-  resource('azurerm_lb_rule', { loadbalancer_id: 'lb', frontend_port: 6443 }),
+  shownResource('azurerm_lb', { id: 'lb', frontend_ip_configuration: [{ subnet_id: 'subnet' }] }),
+  shownResource('azurerm_lb_rule', { loadbalancer_id: 'lb', frontend_port: 6443 }),
 );
 
 describe.each<[string, string, Record<string, string>]>([

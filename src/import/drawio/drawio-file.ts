@@ -23,7 +23,7 @@ const texts = localizedTexts({
   morePages:
     'Quorate reads {most} pages of a draw.io file, and did not read {names}. Save {count|this page|these pages} in another file.',
   services:
-    'The services in this drawing were not imported. To keep them, open the design file, or export the drawing with “Include the design”.',
+    'The services in this diagram were not imported. To keep them, open the design file, or export the diagram with “Include the design”.',
   tooMany: 'This page has more than {most} shapes and lines, and was not read.',
 });
 

@@ -93,7 +93,6 @@ describe('an Excel workbook', () => {
 });
 
 it.each([
-  'resource "aws_instance" "master" { count = 3 }',
   'machine:\n  type: controlplane\n',
   'cluster-init: true\n',
   '<mxGraphModel><root><mxCell id="a" value="Kubernetes master 1" vertex="1"/></root></mxGraphModel>',

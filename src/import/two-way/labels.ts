@@ -115,7 +115,7 @@ function readChangedLabel(
   const between = was.slice(at + name.length, addressAt < 0 ? undefined : addressAt);
   const tail = addressAt < 0 ? '' : was.slice(addressAt + address.length);
   const match = new RegExp(
-    `^${escaped(head)}([^\\n]+?)${escaped(between)}${addressAt < 0 ? '' : `([^\\n]+?)${escaped(tail)}`}$`,
+    `^${escapeForPattern(head)}([^\\n]+?)${escapeForPattern(between)}${addressAt < 0 ? '' : `([^\\n]+?)${escapeForPattern(tail)}`}$`,
     'u',
   ).exec(is);
   if (match !== null) {
@@ -127,7 +127,7 @@ function readChangedLabel(
 }
 
 /** A pattern that matches exactly `text`. */
-function escaped(text: string): string {
+function escapeForPattern(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 }
 

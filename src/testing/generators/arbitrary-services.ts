@@ -10,7 +10,7 @@ interface Placement {
   readonly address: 'near' | 'far' | 'none';
 }
 
-export interface ServiceShape {
+export interface PlacedService {
   readonly name: string;
   /** Empty for an external service. */
   readonly placements: readonly Placement[];
@@ -36,7 +36,7 @@ const names = [
 ];
 
 /** One to four services. None is DNS, unless `only` names it. */
-export function arbitraryServices(only: readonly string[] = names): fc.Arbitrary<ServiceShape[]> {
+export function arbitraryServices(only: readonly string[] = names): fc.Arbitrary<PlacedService[]> {
   return fc.uniqueArray(
     fc.record({
       name: fc.constantFrom(...only),
@@ -46,7 +46,7 @@ export function arbitraryServices(only: readonly string[] = names): fc.Arbitrary
   );
 }
 
-export function withServices(design: Topology, shapes: readonly ServiceShape[]): Topology {
+export function withPlacedServices(design: Topology, shapes: readonly PlacedService[]): Topology {
   const hosts = [...design.hosts];
   const failureDomains = [...design.failureDomains];
   for (const { name, placements } of design.hosts.length > 0 ? shapes : []) {

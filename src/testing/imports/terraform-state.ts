@@ -8,14 +8,14 @@ export interface ShownResource {
 }
 
 /** @param block such as `aws_instance.master` */
-export function resource(block: string, values: object, index?: number): ShownResource {
+export function shownResource(block: string, values: object, index?: number): ShownResource {
   const [type = '', name = 'api'] = block.split('.');
   return { mode: 'managed', type, name, index, values };
 }
 
 /** Three instances of a block. */
 export const threeOf = (block: string, valuesOf: (index: number) => object): ShownResource[] =>
-  [0, 1, 2].map((index) => resource(block, valuesOf(index), index));
+  [0, 1, 2].map((index) => shownResource(block, valuesOf(index), index));
 
 /** The output of `terraform show -json` for a state. */
 export const shownState = (...resources: readonly ShownResource[]): string =>
@@ -37,7 +37,7 @@ export function awsResources({
 } = {}): ShownResource[] {
   return [
     ...[...new Set([...zones, ...balancerZones])].map((zone, index) =>
-      resource('aws_subnet', { id: `subnet-${zone}`, availability_zone: zone }, index),
+      shownResource('aws_subnet', { id: `subnet-${zone}`, availability_zone: zone }, index),
     ),
     ...threeOf('aws_instance.master', (n) => ({
       id: `i-${n}`,
@@ -47,7 +47,7 @@ export function awsResources({
       ...host,
       tags: { Name: `master-${n + 1}`, ...host },
     })),
-    resource('aws_lb', {
+    shownResource('aws_lb', {
       arn: 'arn:lb',
       name: 'api',
       internal: true,
@@ -55,8 +55,8 @@ export function awsResources({
       zone_id: 'ZDNS',
       subnets: balancerZones.map((zone) => `subnet-${zone}`),
     }),
-    resource('aws_lb_target_group', { arn: 'arn:group', port: 6443, target_type: 'ip' }),
-    resource('aws_lb_listener', {
+    shownResource('aws_lb_target_group', { arn: 'arn:group', port: 6443, target_type: 'ip' }),
+    shownResource('aws_lb_listener', {
       load_balancer_arn: 'arn:lb',
       port: 6443,
       protocol: 'TCP',

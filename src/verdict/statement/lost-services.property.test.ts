@@ -5,7 +5,10 @@ import { allHostsInDomain, indexTopology } from '../../design/graph/topology-ind
 import { servicesOf } from '../../design/services/services.ts';
 import { whatIfTable } from '../../report/what-if-table.ts';
 import { arbitrarySoundDesign } from '../../testing/generators/arbitrary-design.ts';
-import { arbitraryServices, withServices } from '../../testing/generators/arbitrary-services.ts';
+import {
+  arbitraryServices,
+  withPlacedServices,
+} from '../../testing/generators/arbitrary-services.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { inEnglish } from '../../testing/verdict/tell-scenario.ts';
 import { explainScenario } from '../analysis/scenario/explain-scenario.ts';
@@ -21,7 +24,7 @@ it('names a service exactly if a side reaches none of its running hosts', async 
       picks,
       fc.nat(40),
       (drawn, shapes, failures, cut) => {
-        const index = indexTopology(withServices(drawn, shapes));
+        const index = indexTopology(withPlacedServices(drawn, shapes));
         const ids = [...index.domains.keys(), ...index.hosts.keys()];
         const pick = (at: number): string => ids[at % ids.length]!;
         const [failed, isolated] = [failures.map(pick), pick(cut)];
@@ -59,7 +62,7 @@ it('agrees on lost DNS in the headline, its colour, the failure table and the ve
   const seen = new Set<boolean>();
   await fc.assert(
     fc.property(arbitraryServices(['DNS', 'Internal DNS']), (shapes) => {
-      const index = indexTopology(withServices(design, shapes));
+      const index = indexTopology(withPlacedServices(design, shapes));
       const told = [...index.domains.keys(), ...index.hosts.keys()].map((id) => {
         const scenario = { failed: [id] };
         const said = summariseFailure(index, {

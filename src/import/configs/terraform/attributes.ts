@@ -1,4 +1,4 @@
-const words = (text: string): readonly string[] => text.split(' ');
+const splitWords = (text: string): readonly string[] => text.split(' ');
 
 const awsHost = 'tags.Name private_ip availability_zone subnet_id instance_state host_id';
 const awsBalancer =
@@ -24,7 +24,7 @@ const checked = new Map<string, readonly string[]>(
     azurerm_virtual_machine: 'name network_interface_ids zones',
     azurerm_network_interface: 'ip_configuration.private_ip_address',
     azurerm_public_ip: 'zones',
-    azurerm_lb: `name ${words('name private_ip_address public_ip_address_id subnet_id zones')
+    azurerm_lb: `name ${splitWords('name private_ip_address public_ip_address_id subnet_id zones')
       .map((each) => `frontend_ip_configuration.${each}`)
       .join(' ')}`,
     azurerm_lb_rule:
@@ -58,7 +58,7 @@ const checked = new Map<string, readonly string[]>(
     openstack_lb_monitor_v2: '',
     openstack_lb_member_v2: `pool_id ${openStackMember}`,
     openstack_lb_members_v2: `pool_id ${openStackMember.replaceAll(/\w+/g, 'member.$&')}`,
-  }).map(([type, paths]) => [type, words(paths)]),
+  }).map(([type, paths]) => [type, splitWords(paths)]),
 );
 
 export const isCheckedType = (type: string): boolean => checked.has(type);

@@ -68,11 +68,14 @@ export function describeLostService(index: TopologyIndex, service: LostService):
 /** “Bastion and Harbor are down too.” Undefined if no service is down with its hosts. */
 export function describeServicesDown(lost: readonly LostService[]): Message | undefined {
   const down = lost.filter(({ isRunning, hosts }) => !isRunning && hosts.length > 0);
-  return down[0] && message(texts.downToo, serviceNames(down));
+  return down[0] && message(texts.downToo, lostServiceNames(down));
 }
 
 /** The values for `{names}` and `{count}` in a sentence about some services. */
-export function serviceNames(services: readonly LostService[]): { names: Message; count: number } {
+export function lostServiceNames(services: readonly LostService[]): {
+  names: Message;
+  count: number;
+} {
   const count = services.length;
   const shown = services
     .slice(0, count > mostNames ? mostNames - 1 : count)
