@@ -1,6 +1,7 @@
 /** Hosts that drop all traffic between them that the table of connections omits. */
 import type { End } from '../../../src/report/connection-ends.ts';
-import { networkConnectionsOf, type Purpose } from '../../../src/report/needed-connection.ts';
+import { networkConnectionsOf } from '../../../src/report/connections.ts';
+import type { Purpose } from '../../../src/report/needed-connection.ts';
 import type { WholeStage } from './stage.ts';
 
 const rulesFile = '/etc/lab-table.nft';
