@@ -23,9 +23,11 @@ import { printAsciidoc } from './blocks/print-asciidoc.ts';
 import { printCsvTable } from './blocks/print-csv.ts';
 import { printForHugo } from './blocks/print-markdown.ts';
 import { connectionLimits, connectionTable } from './connection-table.ts';
+import { networkConnectionsOf } from './connections.ts';
 import { whatIfSection } from './design-summary-page.ts';
 import { requestedDesign, serviceConnectionNotes } from './hand-over.ts';
 import { designForTables } from './hidden-addresses.ts';
+import { nameHosts } from './host-sets.ts';
 import { hostOrderSection } from './machines.ts';
 import { networkSection } from './network-section.ts';
 import { htmlFileOfBlocks } from './page-file.ts';
@@ -45,6 +47,8 @@ const texts = localizedTexts({
   noServices: 'The design has no services.',
   noRequirements: 'The design has no requirements for other teams.',
   noFailures: 'There are no failures to list, because the API does not work in this design.',
+  noAddress:
+    'The design has no address for {names}, so the address columns are incomplete. Enter {count|it|them} before you send the table.',
   noConnections: 'The design has no such connections.',
 });
 
@@ -61,11 +65,23 @@ interface TableView {
   readonly section: (index: TopologyIndex, options: TableOptions) => BlockPart;
   /** Stands in for an empty section. */
   readonly empty: Localized;
+  /** What the table is missing, and does not show itself. */
+  readonly gaps?: (index: TopologyIndex) => readonly Message[];
   /** For the sender of the table, and not part of it. */
   readonly notes?: (index: TopologyIndex) => readonly Inline[];
 }
 
 const requestedIndex = (design: TopologyIndex): TopologyIndex => requestedDesign(design).index;
+
+/** A cell such as “all nodes” lists only the addresses that exist, so a rule from it could block a host. */
+function missingAddressNotes(index: TopologyIndex): Message[] {
+  const ends = networkConnectionsOf(index).flatMap(({ from, to }) => [...from, ...to]);
+  const hosts = new Set(
+    ends.flatMap(({ id, addresses }) => (addresses[0] ? [] : (index.hosts.get(id) ?? []))),
+  );
+  const names = nameHosts(index, [...hosts]);
+  return hosts.size > 0 ? [message(texts.noAddress, { names, count: hosts.size })] : [];
+}
 
 const tableViews: Readonly<Record<TableViewId, TableView>> = {
   machines: {
@@ -90,6 +106,7 @@ const tableViews: Readonly<Record<TableViewId, TableView>> = {
       return (isCsv || table.rows.length > 0) && table;
     },
     empty: texts.noConnections,
+    gaps: missingAddressNotes,
     notes: (index) => [...serviceConnectionNotes(index), connectionLimits],
   },
   requirements: {
@@ -117,13 +134,14 @@ export function printTableView(
   options: TableOptions,
 ): PrintedTable {
   const { language, format, hasAddresses } = options;
-  const { section, empty, notes } = tableViews[id];
+  const { section, empty, gaps, notes } = tableViews[id];
   const { index, shownText } = designForTables(design, hasAddresses);
   const show = (text: Inline): Inline => mapInlineData(text, shownText);
   const all = flattenBlocks(section(index, options)).map((block) => mapBlock(block, show));
   const blocks = all[0]?.kind === 'heading' ? all.slice(1) : all;
   const { topology } = index;
   const remarks = (notes?.(index) ?? []).map((each) => verbatim(show(each)));
+  const missing = hasAddresses ? (gaps?.(index) ?? []) : [];
   if (format === 'csv') {
     if (!blocks[0]) return { text: '', warnings: [message(empty)], notes: [] };
     const text = printCsvTable(
@@ -136,17 +154,23 @@ export function printTableView(
     );
     return {
       text,
-      warnings: placeholderAddressNotes(topology, text),
+      warnings: [...missing, ...placeholderAddressNotes(topology, text)],
       notes: [...around, ...remarks],
     };
   }
-  const marked = blocks[0] ? markPlaceholders(topology, blocks, language) : paragraph(empty);
+  const marked = blocks[0]
+    ? [markPlaceholders(topology, blocks, language), missing]
+    : paragraph(empty);
   // `printForHugo` suits all Markdown, because MDX evaluates braces too.
   const text =
     format === 'html'
       ? htmlFileOfBlocks(inLanguage(tableViewTitles[id], language), marked, language)
       : (format === 'asciidoc' ? printAsciidoc : printForHugo)(marked, language);
-  return { text, warnings: placeholderAddressNotes(topology, text), notes: remarks };
+  return {
+    text,
+    warnings: [...missing, ...placeholderAddressNotes(topology, text)],
+    notes: remarks,
+  };
 }
 
 /** The table of a section. The lists of “Requirements” become one, with their headings as a column. */

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { indexTopology } from '../design/graph/topology-index.ts';
+import { renderMessage } from '../design/model/message.ts';
+import { topology } from '../testing/topology-builder.ts';
+import { printTableView } from './table-views.ts';
+
+it('names a host whose address is missing from the firewall table', () => {
+  let design = topology().stacked(3).workers(2).build();
+  const print = (format: 'csv' | 'markdown') =>
+    printTableView(indexTopology(design), 'connections', {
+      language: 'en',
+      format,
+      hasAddresses: true,
+    });
+  expect(print('csv').warnings).toEqual([]);
+  const worker = design.hosts.at(-1)!;
+  design = { ...design, hosts: design.hosts.with(-1, { ...worker, addresses: [] }) };
+  const [warning] = print('csv').warnings;
+  expect(renderMessage(warning!, 'en')).toContain(`no address for ${worker.name}`);
+  expect(print('markdown').text).toContain(`no address for ${worker.name}`);
+});
