@@ -19,3 +19,26 @@ it('names a host whose address is missing from the firewall table', () => {
   expect(renderMessage(warning!, 'en')).toContain(`no address for ${worker.name}`);
   expect(print('markdown').text).toContain(`no address for ${worker.name}`);
 });
+
+it('has a row for the hypervisor whose loss takes a service down, and says who is affected', () => {
+  const design = topology().stacked(3).build();
+  design.failureDomains = [{ id: 'esx', name: 'esx-9', kind: 'hypervisor' }];
+  for (const name of ['db-1', 'db-2'])
+    design.hosts.push({
+      id: name,
+      name,
+      addresses: [],
+      interface: 'eth0',
+      failureDomain: 'esx',
+      services: ['Database'],
+    });
+  design.network.services = [{ name: 'Database', from: ['masters 5432'] }];
+  const print = (view: 'failures' | 'services'): string =>
+    printTableView(indexTopology(design), view, {
+      language: 'en',
+      format: 'csv',
+      hasAddresses: true,
+    }).text;
+  expect(print('failures')).toMatch(/esx-9.*Database/);
+  expect(print('services')).toContain('This affects all masters.');
+});

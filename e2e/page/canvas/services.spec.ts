@@ -39,4 +39,10 @@ test('adds, renames, edits and deletes services', async ({ designer, page }) => 
   await expect(canvas.shapes('service')).toHaveCount(1);
   await keyboard.press('ControlOrMeta+z');
   await expect(usedBy).toHaveValue('nodes 5000');
+
+  await designer.openPanel('mermaid');
+  await designer.mermaid.chooseView('context');
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download the diagram as PNG' }).click();
+  expect((await download).suggestedFilename()).toMatch(/-context\.png$/);
 });

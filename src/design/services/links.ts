@@ -37,12 +37,17 @@ export const peerNames: ReadonlyMap<string, Localized> = new Map(
   ),
 );
 
-/** `All masters` and `Masters` both become `masters`. Any other text stays as it is. */
+const peerKey = (text: string): string =>
+  text
+    .toLowerCase()
+    .replace(/^all |s$/g, '')
+    .replaceAll('-', ' ');
+
+/** `All masters`, `Masters` and `master` all become `masters`. Any other text stays as it is. */
 function canonicalPeer(text: string): string {
-  const typed = text.toLowerCase();
-  const isTyped = (name: string): boolean => [name, name.replace(/^all /, '')].includes(typed);
+  const typed = peerKey(text);
   return (
-    [...peerNames].find(([key, { en }]) => key === typed || isTyped(en.toLowerCase()))?.[0] ?? text
+    [...peerNames].find(([key, { en }]) => [key, en].map(peerKey).includes(typed))?.[0] ?? text
   );
 }
 

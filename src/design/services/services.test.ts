@@ -59,6 +59,10 @@ it('reads connections as people type them', () => {
     'Ticket machines udp/53 30000-32767',
     'api',
   ]);
+  expect(['worker 80', 'Load balancer 80'].map((text) => parseServiceLink(text).peer)).toEqual([
+    'workers',
+    'load-balancers',
+  ]);
 });
 
 describe('a setting', () => {

@@ -8,8 +8,9 @@ import { serviceKindIds } from '../model/schema/network.ts';
 import type { Host, Topology } from '../model/topology.ts';
 import { groupBy } from '../model/utils/group-by.ts';
 import { memoizeWeak } from '../model/utils/memoize.ts';
+import { joinWithAnd } from '../model/wording/join-list.ts';
 import { isServiceWord, serviceKindOf, serviceKinds, type ServiceKind } from './kinds.ts';
-import { parseServiceLink, type ServiceLink } from './links.ts';
+import { parseServiceLink, peerNames, type ServiceLink } from './links.ts';
 import { serversInSettings, type SettingServer } from './setting-servers.ts';
 
 export type ServiceEntry = NonNullable<Topology['network']['services']>[number];
@@ -34,6 +35,8 @@ export interface Service {
   /** Whether a server that the hosts use is not on one of {@link hosts}, so that no failure takes it down. */
   readonly hasExternalServer: boolean;
   readonly links: readonly ServiceLink[];
+  /** What stops working while it is down. Undefined if its kind and connections do not tell. */
+  readonly impact: Message | undefined;
 }
 
 export const serviceIdOf = (name: string): string => `service:${name.trim().toLowerCase()}`;
@@ -84,7 +87,8 @@ export const servicesOf = memoizeWeak((index: TopologyIndex): readonly Service[]
   return [...drafts]
     .map(([id, draft]): Service => {
       const hosts = [...draft.hosts];
-      return { ...draft, id, name: shownName(draft), hosts, links: linksOf(index, draft) };
+      const links = linksOf(index, draft);
+      return { ...draft, id, name: shownName(draft), hosts, links, impact: impactOf(draft, links) };
     })
     .toSorted((a, b) => serviceKindIds.indexOf(a.kind) - serviceKindIds.indexOf(b.kind));
 });
@@ -137,6 +141,17 @@ function shownName({ kind, storedName }: Draft): Message {
     return number ? message({ en: '{title} {number}' }, { title, number }) : message(title);
   const isWord = isServiceWord(storedName) && !/\d/.test(storedName);
   return verbatim(isWord ? storedName.replace(/^./, (first) => first.toUpperCase()) : storedName);
+}
+
+function impactOf({ kind }: Draft, links: readonly ServiceLink[]): Message | undefined {
+  const { impact } = serviceKinds[kind];
+  if (impact) return message(impact);
+  const users = links.flatMap(({ peer, isInbound }) =>
+    isInbound && peer ? (peerNames.get(peer) ?? peer) : [],
+  );
+  return users[0] === undefined
+    ? undefined
+    : message({ en: 'This affects {users}.' }, { users: joinWithAnd([...new Set(users)]) });
 }
 
 /** The connections that the user typed, or else the usual ones with the ports of the settings. */

@@ -95,3 +95,13 @@ it('counts services by kind if they exceed the limits of Mermaid', () => {
   expect(text.length).toBeLessThan(diagramLimits.characters);
   expect([text.includes('Image registry (600)'), notes.length]).toEqual([true, 1]);
 });
+
+it('joins an ingress on the workers to the cluster', async () => {
+  const hosts = withoutServices.hosts.with(-1, {
+    ...withoutServices.hosts.at(-1)!,
+    services: ['Ingress'],
+  });
+  expect(await arrowsOf({ ...withoutServices, hosts })).toContain(
+    'Ingress > Kubernetes cluster: runs on its hosts',
+  );
+});

@@ -86,3 +86,8 @@ it('follows a new name in saved scenarios, and in a connection even if it ends w
     { peer: 'Harbor 2', ports: [{ first: 443 }] },
   ]);
 });
+
+it('deletes the connections to a deleted service', () => {
+  const design = edit(edit(base, 'Backup'), 'Database', { to: ['backup 9000', 'api 6443'] });
+  expect(removeFirst(design).network.services).toEqual([{ name: 'Database', to: ['api 6443'] }]);
+});

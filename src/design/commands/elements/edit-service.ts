@@ -54,8 +54,7 @@ export function planServiceEdit(
   if (given?.some((id) => !index.hosts.has(id))) refuseCommand(texts.noHost);
   for (const link of [...(change.from ?? []), ...(change.to ?? [])]) {
     const { peer, ports } = parseServiceLink(link);
-    if (peer === '' || (peer === 'api') !== (ports.length === 0))
-      refuseCommand(texts.link, { link });
+    if (peer === '' || (peer !== 'api' && ports.length === 0)) refuseCommand(texts.link, { link });
   }
   const hosts = new Set(given ?? hostsListing(index, name));
   const byName = serviceKindOf(newName);
@@ -80,15 +79,15 @@ export function planServiceEdit(
   });
 }
 
-/** Deletes a service, but not its hosts. Throws `EditRefusal` if only a setting specifies it. */
+/** Deletes a service and the connections to it, but not its hosts. Throws `EditRefusal` if only a setting specifies it. */
 export function planServiceRemoval(
   index: TopologyIndex,
-  { name, storedName, entry }: Service,
+  { name, storedName, entry, servers }: Service,
 ): Command {
   if (!entry && hostsListing(index, storedName).length === 0)
     refuseCommand(texts.fromSetting, { name });
   const nothing = { name: storedName, hosts: new Set<string>(), entry: undefined };
-  return replaceService(index, storedName, message(texts.remove, { name }), nothing);
+  return replaceService(index, storedName, message(texts.remove, { name }), nothing, !servers[0]);
 }
 
 const withoutUndefined = (entry: object): ServiceEntry =>
@@ -123,6 +122,7 @@ function replaceService(
     hosts,
     entry,
   }: { name: string; hosts: ReadonlySet<string>; entry: ServiceEntry | undefined },
+  isGone = false,
 ): Command {
   const isOld = (each: string): boolean => serviceIdOf(each) === serviceIdOf(oldName);
   const commands = topology.hosts.flatMap(({ id, services = [] }): Command | [] => {
@@ -131,11 +131,10 @@ function replaceService(
     return { type: 'update-element', collection: 'hosts', id, patch };
   });
   const follow = (links: readonly string[] | undefined): string[] | undefined =>
-    links?.map((text) => {
+    links?.flatMap((text) => {
       const link = parseServiceLink(text);
-      return name !== oldName && link.peer !== '' && isOld(link.peer) && !peerNames.has(link.peer)
-        ? printServiceLink({ ...link, peer: name })
-        : text;
+      if (!isOld(link.peer) || peerNames.has(link.peer)) return text;
+      return isGone ? [] : name === oldName ? text : printServiceLink({ ...link, peer: name });
     });
   const services = replaceItem(
     topology.network.services ?? [],

@@ -23,6 +23,7 @@ export const texts = {
   pictureDescribed:
     '“{view}” diagram with {count} {count|box|boxes}. The Mermaid text has the same content',
   enlarge: 'Enlarge the diagram',
+  download: 'Download the diagram as PNG',
   drawing: 'Drawing the picture…',
   draw: 'Draw the picture',
   large: 'A diagram of {count} {count|box|boxes}',

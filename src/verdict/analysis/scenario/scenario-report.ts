@@ -51,7 +51,7 @@ export interface Interruption {
 }
 
 /** A service around the cluster that the clients of one side cannot use. */
-export interface LostService extends Pick<Service, 'id' | 'kind' | 'name'> {
+export interface LostService extends Pick<Service, 'id' | 'kind' | 'name' | 'impact'> {
   /** Whether it still runs, on the other side of a cut. */
   readonly isRunning: boolean;
   /** IDs of the hosts on which it runs, or else with which it is down. Empty if it failed alone. */

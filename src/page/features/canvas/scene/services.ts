@@ -14,16 +14,18 @@ import type { PlayedShape } from '../../../../verdict/analysis/scenario/played-s
 const title = { en: 'External services' };
 
 /**
- * The simulated state of a service on a card: that of its hosts there, unless one of them is up. A
+ * The simulated state of a service on a card: its own failure, or that of all its hosts there. A
  * role that fails does not affect it.
  */
 export function playedService(
   { service }: Shape,
   played: ReadonlyMap<string, PlayedShape> | undefined,
 ): PlayedShape | undefined {
+  const own = played?.get(service?.id ?? '');
   const states = service?.hosts.map((host) => played?.get(host)) ?? [];
   const isDown = (state: PlayedShape | undefined): boolean =>
     state?.fate === 'failed' || state?.fate === 'dead' || state?.fate === 'unreachable';
+  if (isDown(own)) return own;
   return states.every(isDown) ? states[0] : undefined;
 }
 

@@ -73,7 +73,7 @@ function ServiceForm({
   const { say, pick } = useText();
   const { write } = useServiceEdit(service);
   useFocusRequestedSetting();
-  const { impact } = serviceKinds[service.kind];
+  const { impact } = service;
   return (
     <>
       <div className={styles['first']}>
@@ -107,7 +107,7 @@ function ServiceForm({
         />
         {impact !== undefined && (
           <p className={styles['fact']}>
-            <b>{t('impact')}</b> {pick(impact)}
+            <b>{t('impact')}</b> {say(impact)}
           </p>
         )}
       </div>

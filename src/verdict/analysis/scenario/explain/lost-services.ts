@@ -2,7 +2,6 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
 import { joinWithAnd } from '../../../../design/model/wording/join-list.ts';
-import { serviceKinds } from '../../../../design/services/kinds.ts';
 import { lostServices, servicesOf } from '../../../../design/services/services.ts';
 import { dnsServicesForApi } from '../../../conditions/api-name.ts';
 import type { SideState } from '../../verdict.ts';
@@ -34,13 +33,13 @@ export function lostServicesOn(now: Situation, side: SideState): LostService[] {
     ),
   );
   return servicesOf(index).flatMap((service): LostService | [] => {
-    const { id, kind, name } = service;
-    if (failed.has(id)) return { id, kind, name, hosts: [], isRunning: false };
+    const { id, kind, name, impact } = service;
+    if (failed.has(id)) return { id, kind, name, impact, hosts: [], isRunning: false };
     if (!lost.has(service)) return [];
     const all = service.hosts.map((host) => host.id);
     const running = all.filter((host) => now.hostUp(host));
     const isRunning = running.length > 0;
-    return { id, kind, name, hosts: isRunning ? running : all, isRunning };
+    return { id, kind, name, impact, hosts: isRunning ? running : all, isRunning };
   });
 }
 
@@ -50,18 +49,11 @@ export function isApiNameLost(index: TopologyIndex, lost: readonly LostService[]
   return needed.length > 0 && needed.length === lost.filter(({ kind }) => kind === 'dns').length;
 }
 
-/** What stops working without a service. Undefined if Quorate does not know its kind. */
-export function impactOf({ kind }: LostService): Message | undefined {
-  const { impact } = serviceKinds[kind];
-  return impact && message(impact);
-}
-
 /** “Bastion is down with bastion-1. Administrators need another way to log in to the hosts.” */
 export function describeLostService(index: TopologyIndex, service: LostService): Message {
-  const { name, hosts, isRunning } = service;
+  const { name, hosts, isRunning, impact: next } = service;
   const text = isRunning ? texts.unreachable : hosts.length > 0 ? texts.downWith : texts.down;
   const one = message(text, { name, hosts: namesInSentence(index, hosts) });
-  const next = impactOf(service);
   return next === undefined ? one : message(texts.sentences, { one, next });
 }
 
