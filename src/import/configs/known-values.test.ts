@@ -220,3 +220,13 @@ describe('the values of kube-vip', () => {
     });
   });
 });
+
+it('takes a mistyped VIP of a unicast peer for a fault, and not for a second VIP', async () => {
+  const { 'kubeadm.yaml': _, ...balancers } = pair;
+  const typo = keepalived(2).replace('10.0.0.100', '10.0.0.10');
+  const { topology } = await importFiles({ ...balancers, 'lb2/keepalived.conf': typo });
+  expect(topology.endpoints).toMatchObject([
+    { faults: [{ kind: 'vrrp-differs', about: 'virtual_ipaddress' }] },
+  ]);
+  expect(judge(indexTopology(topology)).colour).toBe('red');
+});

@@ -4,7 +4,7 @@ import { fieldOfHeader, knownRolesIn } from './words.ts';
 export function plainLine(line: string): string {
   return line
     .replace(/\*\*|`/g, '')
-    .replace(/^[\s#>=*•+,;-]*(?:\d\d?[.)] +|\[[ x]\] )?|(?<![\s#=,;-])[\s#=,;-]+$/g, '')
+    .replace(/^[\s#>=*•+,;-]*(?:(?:\d\d?|h[1-6])[.)] +|\[[ x]\] )?|(?<![\s#=,;-])[\s#=,;-]+$/g, '')
     .replace(/^"([^"]*)"$/, '$1');
 }
 

@@ -185,3 +185,11 @@ describe('VIP holders on different VLANs', () => {
     expect(colourOf(withVlan(bridged, 'lb-2', 130))).not.toBe('green');
   });
 });
+
+it('does not take a heading in Confluence’s markup for a zone', () => {
+  const table = (some: readonly string[][]): string =>
+    `||Name||IP||Role||\n${some.map((row) => `|${row.join('|')}|\n`).join('')}`;
+  const text = `h2. Masters\n${table(rows.slice(0, 3))}\nh2. Load balancers\n${table(rows.slice(3))}`;
+  const { hosts, failureDomains } = designFromPastedHosts(text);
+  expect([hosts.length, failureDomains]).toEqual([5, []]);
+});
