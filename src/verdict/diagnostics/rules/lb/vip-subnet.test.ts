@@ -86,6 +86,16 @@ ruleTester(rule, {
       fix: 'none',
     },
     {
+      name: 'members on two VLANs',
+      topology: withTwoBalancers()
+        .vip('10.0.0.100')
+        .with(({ hosts }) => {
+          for (const host of hosts) host.vlan = host.id === 'host-lb2' ? 120 : 110;
+        }),
+      diagnostics: [{ messageId: 'vlans', data: { ids: '110, 120' } }],
+      fix: 'none',
+    },
+    {
       name: 'members in two subnets, and the address in a third',
       topology: withTwoBalancers()
         .vip('203.0.113.10')
