@@ -3,8 +3,11 @@ import type { ReactElement } from 'react';
 import { servicesOf, type Service } from '../../../../design/services/services.ts';
 import { addPaletteItem } from '../../../platform/react/addition.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
-import { usePositionFreeIndex, useWorkspace } from '../../../platform/react/workspace.tsx';
-import { useAction } from '../../../platform/react/actions.tsx';
+import {
+  useDocument,
+  usePositionFreeIndex,
+  useWorkspace,
+} from '../../../platform/react/workspace.tsx';
 import { Button } from '../../../ui/button.tsx';
 import styles from '../inspector.module.css';
 import { ElementLink } from '../parts.tsx';
@@ -14,7 +17,7 @@ import { texts } from './texts.ts';
 export function ServiceList(): ReactElement {
   const t = useTexts(texts);
   const workspace = useWorkspace();
-  const { label, enabled } = useAction('add-service');
+  const readOnly = useDocument((state) => state.readOnly);
   const services = servicesOf(usePositionFreeIndex());
   const add = (): void => {
     const { selection } = workspace.session.getState();
@@ -35,8 +38,8 @@ export function ServiceList(): ReactElement {
         <ElementLink key={each.id} id={each.id} note={placeOf(each)} />
       ))}
       <div>
-        <Button size="s" icon={Plus} disabled={!enabled} onClick={add}>
-          {label}
+        <Button size="s" icon={Plus} disabled={readOnly} onClick={add}>
+          {t('add')}
         </Button>
       </div>
     </div>

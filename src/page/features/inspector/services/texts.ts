@@ -3,6 +3,7 @@ import type { TextTable } from '../../../../locales/text-table.ts';
 export const texts = {
   about:
     'A service is something around the cluster, such as a registry or a bastion. Quorate draws it and lists its firewall rules, but never installs it.',
+  add: 'Add service',
   external: 'External service',
   name: 'Name',
   kind: { en: 'Kind', as: 'of a service' },
