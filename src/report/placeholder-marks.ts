@@ -29,7 +29,7 @@ export function draftNotice(index: TopologyIndex): BlockPart {
 
 /** The names, addresses and subnets in a printed text, each once. */
 const wordsIn = (text: string): string[] => [
-  ...new Set(text.match(/[a-z\d:][\w.:/-]*[a-z\d]/gi) ?? []),
+  ...new Set(text.match(/(?:::)?[a-z\d](?:[_.:/-]*[a-z\d])*/gi) ?? []),
 ];
 
 const placeholdersAmong = (topology: Topology, words: readonly string[]): string[] =>

@@ -4,6 +4,12 @@ export interface FileLine {
   readonly line: number;
 }
 
+export interface AddressPort {
+  /** An address or a name. Empty for a wildcard address. */
+  readonly host: string;
+  readonly port: number | undefined;
+}
+
 /**
  * The names and addresses of a host in one file, also called a clue. References that share one of
  * them mean the same host.

@@ -4,8 +4,7 @@ import type {
   LoadBalancer,
   VipEndpoint,
 } from '../../../design/model/topology.ts';
-import type { AddressPort } from '../text/address-port.ts';
-import type { Answered, FileLine, HostReference } from './common.ts';
+import type { AddressPort, Answered, FileLine, HostReference } from './common.ts';
 import type { PlacesInFact } from './hosts.ts';
 
 /** The settings that the reader of a load balancer config returns. */

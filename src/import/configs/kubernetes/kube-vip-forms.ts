@@ -34,9 +34,9 @@ const forms = new Forms(String.raw`(vip_)?address (IPV4|IPV6|DNS)
 
 /** What the pod needs to run, and to put an address on an interface of its host. */
 const needs = {
-  'args: [manager]': /^[^#\n]*\bmanager\b/m,
-  hostNetwork: /^[^#\n]*\bhostNetwork"?: *true/m,
-  NET_ADMIN: /^[^#\n]*(?:NET_ADMIN|\bprivileged"?: *true)/m,
+  'args: [manager]': /(?:^|\n)[^#\n]*\bmanager\b/,
+  hostNetwork: /(?:^|\n)[^#\n]*\bhostNetwork"?: *true/,
+  NET_ADMIN: /(?:^|\n)[^#\n]*(?:NET_ADMIN|\bprivileged"?: *true)/,
 };
 
 /** The lease duration, renew deadline and retry period that older and newer versions default to. */

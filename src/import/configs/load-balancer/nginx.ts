@@ -1,8 +1,8 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import { nginxClientCapacity } from '../../../design/model/load-balancing/nginx-connections.ts';
-import { toHostReference, readAddressPort, type AddressPort } from '../text/address-port.ts';
+import { toHostReference, readAddressPort } from '../text/address-port.ts';
 import { looksLikeApiBackend } from './api-server.ts';
-import type { ConfigReader, ProxyFact, ProxyAnswers } from '../facts.ts';
+import type { AddressPort, ConfigReader, ProxyFact, ProxyAnswers } from '../facts.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { FileNotes } from '../text/notes.ts';

@@ -1,12 +1,6 @@
 import { canonicalIp } from '../../../design/model/network/ip.ts';
-import type { HostReference } from '../facts.ts';
+import type { AddressPort, HostReference } from '../facts.ts';
 import { hasPlaceholder, isAddressPlaceholder } from './placeholder.ts';
-
-export interface AddressPort {
-  /** An address or a name. Empty for a wildcard address. */
-  readonly host: string;
-  readonly port: number | undefined;
-}
 
 /** Reads `10.0.0.1:6443`, `[::1]:6443`, `:::6443`, `*:6443`, `:6443`, `name:6443` and `name`. */
 export function readAddressPort(text: string): AddressPort {

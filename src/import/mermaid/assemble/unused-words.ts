@@ -11,7 +11,7 @@ import type { DrawnHost } from './places.ts';
 import type { Recognised } from './recognised.ts';
 
 /** A word, or a word with its number, as in `rack 3`. */
-const term = /\p{L}+ (?:\d{1,3}|[A-Z])(?![^\s,)])|[\p{L}\p{N}][\p{L}\p{N}._-]*/gu;
+const term = /\p{L}{1,40} (?:\d{1,3}|[A-Z])(?![^\s,)])|[\p{L}\p{N}][\p{L}\p{N}._-]*/gu;
 /** Numbers, sizes, programs and parts of roles. */
 const harmless =
   /^(?:\d*|[acksvx台核]|[mgt]i?b?|v?cpu|core|ram|disk|ssd|nvme|ip|port|tcp|priority|kube(?:rnetes|adm)?|rke|talos|docker|ubuntu|api|control|plane|manager|proxy|load|balancer|node|server|host|vm|agent|member|learner|stacked|embedded|cluster|集群|container|runtime|sched|localhost|and|also|兼作|节点)s?$/;
