@@ -2,7 +2,8 @@ import { indexTopology, storesInLinks, type TopologyIndex } from '../../graph/to
 import { clusterOfOwnMembers, ownMemberOf, witnessesOf } from '../../graph/witness.ts';
 import { isPlainKubeadm } from '../../model/control-plane/installer.ts';
 import { isRunningCluster } from '../../model/provenance/running-cluster.ts';
-import type { ControlPlane, EtcdCluster, Topology } from '../../model/topology.ts';
+import type { Component, ControlPlane, EtcdCluster, Topology } from '../../model/topology.ts';
+import { memoizeWeak } from '../../model/utils/memoize.ts';
 import type { Command } from '../command.ts';
 import { addLinks } from '../support/patch-elements.ts';
 import { linksToEtcd, membersOnMasters, withPlacement } from './sync-etcd-placement.ts';
@@ -35,19 +36,24 @@ function withLinksOfOtherInstaller(before: Topology, after: Topology): Topology 
   return own === undefined ? after : withEtcdLinks(indexTopology(after), own, () => own.id);
 }
 
+const mastersAndMembers = memoizeWeak((components: readonly Component[]) =>
+  components.filter(({ kind }) => kind === 'control-plane' || kind === 'etcd'),
+);
+
 /** A quick test that spares most edits, such as each row of a long host list, two indexes. */
 function mayChangeLinks(before: Topology, after: Topology): boolean {
-  const roles = ({ components }: Topology) =>
-    components.filter(({ kind }) => kind === 'control-plane' || kind === 'etcd');
-  const [was, is] = [roles(before), roles(after)];
-  const hosts = new Set(is.map(({ host }) => host));
-  const places = (topology: Topology): string =>
-    topology.hosts.flatMap((host) => (hosts.has(host.id) ? [host.failureDomain] : [])).join();
+  const [was, is] = [mastersAndMembers(before.components), mastersAndMembers(after.components)];
+  const ids = new Set(is.map(({ host }) => host));
+  const changedPlaces = ({ hosts }: Topology, other: Topology): string =>
+    hosts
+      .filter((host, at) => host !== other.hosts[at] && ids.has(host.id))
+      .map(({ failureDomain }) => failureDomain)
+      .join();
   return (
     before.links !== after.links ||
     was.length !== is.length ||
     was.some((each, at) => each !== is[at]) ||
-    places(before) !== places(after)
+    changedPlaces(before, after) !== changedPlaces(after, before)
   );
 }
 
