@@ -7,14 +7,31 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { languages } from '../../design/model/message.ts';
 import { parseTopology } from '../../design/model/parsing/parse-topology.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { ruleContext } from './context.ts';
 import { applyFix, fixAllSafe, fixFor } from './fix.ts';
+import { rules } from './registry.ts';
 import { renderDiagnostic } from './render.ts';
-import { runDiagnostics } from './run.ts';
+import { runDiagnostics, runRule } from './run.ts';
 
 const canBeParsed = (topology: Topology): boolean =>
   parseTopology(JSON.parse(JSON.stringify(topology))).ok;
 
 describe('the rules', () => {
+  // `checkDesign` relies on this when it reuses the result without a date.
+  it('do not read the date, except for the end of support', async () => {
+    await fc.assert(
+      fc.property(arbitraryTopology(), (topology) => {
+        const index = indexTopology(topology);
+        const foundOn = (today?: string) =>
+          rules
+            .filter(({ id }) => id !== 'control-plane/support-ended')
+            .flatMap((rule) => runRule(rule, ruleContext(index, { today })));
+        expect(JSON.stringify(foundOn('2099-01-01'))).toBe(JSON.stringify(foundOn()));
+      }),
+      { numRuns: 25 },
+    );
+  });
+
   it('accept any design, and name only existing elements', async () => {
     const any = fc.oneof(arbitraryTopology(), arbitraryBrokenTopology());
     const reached = countCases();
