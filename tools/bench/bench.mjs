@@ -8,6 +8,7 @@
  * - `panels`: the first opening of Mermaid and Files, with and without a rest before it, and a later one
  *
  * `lists` compares a list of 190 rows with one of 1,900, and also runs after the figures.
+ * `growth [TEXT]` times every command at 200 and 2,000 hosts, or those whose name contains TEXT.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -153,14 +154,23 @@ function printListTimes() {
   process.stdout.write(runBenchmark('long-list.js', [browserPath()]));
 }
 
-async function lists() {
-  await build({ root: ROOT, logLevel: 'warn' });
+async function buildCli() {
   await build({
     root: ROOT,
     configFile: path.join(ROOT, 'tools/build/vite.cli.config.ts'),
     logLevel: 'warn',
   });
+}
+
+async function lists() {
+  await build({ root: ROOT, logLevel: 'warn' });
+  await buildCli();
   printListTimes();
+}
+
+async function growth() {
+  await buildCli();
+  process.stdout.write(runBenchmark('growth.js', process.argv.slice(3), 30));
 }
 
 function browserPath() {
@@ -200,7 +210,7 @@ async function typing() {
 }
 
 const [part] = process.argv.slice(2);
-const details = { analysis, lists, rules, panels, typing };
+const details = { analysis, growth, lists, rules, panels, typing };
 if (part !== undefined && part !== '--update' && !Object.hasOwn(details, part)) {
   console.error(`npm run bench -- [--update | ${Object.keys(details).join(' | ')}]`);
   process.exit(2);

@@ -3,9 +3,9 @@
  * `node dist-bench/long-list.js CHROMIUM RUNS` prints the medians as a table, and fails if ten times
  * the rows take more than `mostRatio` times as long.
  */
-import { spawnSync } from 'node:child_process';
 import { chromium } from '@playwright/test';
 import { testIds } from '../../src/page/ui/test-ids.ts';
+import { processorTimeOf } from './processor-time.ts';
 import { serveBuiltPage } from './serve.ts';
 
 const [executablePath = '/usr/bin/chromium', runs = '3'] = process.argv.slice(2);
@@ -23,21 +23,8 @@ function listOf(rows: number): string {
   return `name,role,address,zone,rack,hypervisor\n${lines.join('')}`;
 }
 
-/** Makes the process write its processor time in milliseconds as its last line. */
-const printsTime =
-  'data:text/javascript,process.on("exit",()=>{const t=process.cpuUsage();console.error((t.user+t.system)/1000)})';
-
-function timeOfCommand(list: string): number {
-  const words = ['--import', printsTime, 'dist-cli/quorate.js', 'new', '--hosts', '-'];
-  const { status, stderr } = spawnSync(process.execPath, words, {
-    input: list,
-    encoding: 'utf8',
-    timeout: 120_000,
-    maxBuffer: 1e8,
-  });
-  if (status !== 0) throw new Error(stderr);
-  return Number(stderr.trim().split('\n').at(-1));
-}
+const timeOfCommand = (input: string): number =>
+  processorTimeOf(['new', '--hosts', '-'], { input });
 
 const site = await serveBuiltPage('dist');
 const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
