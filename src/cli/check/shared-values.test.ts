@@ -46,3 +46,15 @@ it('warns of the API name that a renamed copy has kept, and keeps the exit statu
   );
   expect(status).toBe((await runCli('check prod.json')).status);
 });
+
+it('warns once of what several clusters share, and names them all', async () => {
+  const files = ['a', 'b', 'c', 'd'].map((name) => `shop-${name}.json`);
+  for (const file of files)
+    await runCli(`edit prod.json --set cluster.clusterName=${file.slice(0, 6)} -o ${file}`);
+  const { err } = await runCli(`check ${files.join(' ')}`);
+  expect(err.trim().split('\n')).toEqual([
+    expect.stringContaining(
+      'shop-a.json, shop-b.json, shop-c.json and shop-d.json all use k8s.corp.example',
+    ),
+  ]);
+});

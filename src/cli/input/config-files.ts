@@ -30,7 +30,8 @@ const texts = localizedTexts({
   unnamed:
     'Not used: {files}. To fill in variables from a .env file, name it after the folder in quorate import.',
   more: '{files} and {rest} more',
-  tooMany: '{folder} has more than {mostFolderFiles} files. Choose a subfolder.',
+  tooMany:
+    '{folder} has more than {mostFolderFiles} files. Choose a subfolder. If it is an export of Quorate, use its topology.json.',
 });
 
 const namedLeftOut = 3;
