@@ -1,7 +1,7 @@
 /** What `npm run bench -- growth` runs. A new command, view or edit must have a case. */
+import { editRequestsByName } from '../../../src/cli/edit/requests.ts';
 import type { CommandName } from '../../../src/cli/help/commands.ts';
 import { viewNames } from '../../../src/cli/render/view-arguments.ts';
-import { editRequests } from '../../../src/design/commands/requests/registry.ts';
 import { listColumns } from './inputs.ts';
 
 /** The most that each kind of command may cost in the large design, as a multiple of `check`. */
@@ -62,7 +62,7 @@ const casesByCommand: Readonly<Record<CommandName, readonly GrowthCase[]>> = {
     caseOf('edit', 'edit', design, '--put', 'nl-prd-new worker 10.20.99.9 in unit-1', ...output),
     caseOf('edit', 'edit', design, '--remove', 'nl-prd-wk1', ...output),
     caseOf('edit', 'edit', 'flawed.yaml', '--apply', 'next', ...output),
-    ...Object.keys(editRequests).map(editCase),
+    ...[...editRequestsByName().keys()].map(editCase),
   ],
   analyze: [caseOf('view', 'analyze', design), caseOf('view', 'analyze', design, '--changes')],
   simulate: [caseOf('view', 'simulate', design, '--matrix')],
