@@ -27,6 +27,7 @@ const samples: Readonly<Record<string, readonly unknown[]>> = {
   fsyncP99: [2, 30],
   etcdDisk: ['dedicated', 'shared'],
   timeSync: [true, false],
+  services: [['Ingress'], ['Harbor', 'Monitoring']],
   software: ['haproxy', 'nginx'],
   port: [8443, 9443],
   healthCheck: ['tcp', 'readyz'],
