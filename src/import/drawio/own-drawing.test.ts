@@ -71,5 +71,5 @@ it('reads no service as a role, an endpoint or a host, and says that it skips th
     (each) => importDrawio(each, 'a.drawio')[0]!.result.design!,
   );
   expect(read!.topology).toEqual(expected!.topology);
-  expect(read!.notes[0]!.text.en).toMatch(/^The services in this drawing were not imported/);
+  expect(read!.notes[0]!.text.en).toMatch(/^The services in this diagram were not imported/);
 });

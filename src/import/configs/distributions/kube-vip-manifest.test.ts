@@ -13,7 +13,10 @@ import { judge } from '../../../verdict/judge/judge.ts';
 
 it.each([
   ['127.0.0.1', /^Survives any one host/],
-  ['10.43.0.1', /^Fails if kube-apiserver on .* Survives any one host that fails completely/],
+  [
+    '10.43.0.1',
+    /^Not confirmed: 1 point.* Fails if kube-apiserver on .* Survives any one host that fails completely/,
+  ],
 ])('judges an imported RKE2 whose kube-vip uses the API at %s', async (server, verdict) => {
   const files = buildBundle(distributionDesign({ installer: 'rke2' }), { language: 'en' })
     .files.filter(({ path }) => path.startsWith('hosts/'))
