@@ -56,6 +56,7 @@ test('Hosts lists the networks that the host subnets lack, and one action confir
     });
   await designer.openFiles({ name: 'a.topology.json', content: JSON.stringify(design.build()) });
   await canvas.root.getByText('10.1.0.11').first().dblclick();
+  await expect(designer.hostsCell('Address of master-1')).toBeFocused();
   await designer.hostsCell('Network 10.1.0.0/24').fill('10.1.0.0/26');
   await designer.hostsCell('Network 10.2.0.0/24').focus();
   const missing = page.getByText('Confirm each network');

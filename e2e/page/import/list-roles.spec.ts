@@ -30,10 +30,12 @@ test('the preview of a pasted list shows a guessed role', async ({ designer }) =
   );
   await page.keyboard.press('Control+v');
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('Quorate guessed the role of tower, w1.');
+  await expect(dialog).toContainText(
+    'Quorate guessed the role of tower (read as “worker”), w1 (read as “worker”).',
+  );
   await dialog.getByRole('combobox', { name: 'Control+Worker' }).click();
   await page.getByRole('option', { name: 'Master', exact: true }).click();
-  await expect(dialog).toContainText('Quorate guessed the role of w1.');
+  await expect(dialog).toContainText('Quorate guessed the role of w1 (read as “worker”).');
   await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 4 })).click();
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
 });

@@ -2,7 +2,8 @@ import type { PanelView } from '../../../src/picture/mermaid/short-view.ts';
 import { tabNames } from '../../support/pages/mermaid.ts';
 import { expect, test } from '../../support/fixtures.ts';
 
-const panelViews = Object.keys(tabNames) as PanelView[];
+/** Context has a tab only in a design with services. */
+const panelViews = (Object.keys(tabNames) as PanelView[]).filter((view) => view !== 'context');
 
 test.beforeEach(async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
