@@ -46,6 +46,10 @@ export function arbitraryServices(only: readonly string[] = names): fc.Arbitrary
   );
 }
 
+/** No services in two of three cases. */
+export const seldomServices = (): fc.Arbitrary<readonly PlacedService[]> =>
+  fc.oneof(fc.constant([]), fc.constant([]), arbitraryServices());
+
 export function withPlacedServices(design: Topology, shapes: readonly PlacedService[]): Topology {
   const hosts = [...design.hosts];
   const failureDomains = [...design.failureDomains];

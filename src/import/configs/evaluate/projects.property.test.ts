@@ -61,7 +61,7 @@ it('gives the design of a project, or says that it is incomplete', async () => {
       });
       expect(design).toMatchObject({ masters: ofMasters, balancers: ofBalancers, workers: [] });
       expect(design.leftOut[0]).toMatch(/^followed /);
-      expect(design.leftOut.length > 1, design.leftOut.join()).toBe(unset !== '');
+      expect(design.leftOut.length > 1).toBe(unset !== '');
       expect(design.endpoints.includes('vip 10.0.0.100')).toBe(unset !== 'vip');
       const ports = design.topology.components.flatMap((each) =>
         each.kind === 'load-balancer' ? [each.port] : [],
