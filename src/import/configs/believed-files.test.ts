@@ -93,9 +93,9 @@ it('keeps the volumes and the data folder that the manifests of all masters have
   ]);
 });
 
-it('does not give a VIP to a peer whose own keepalived.conf has another one', async () => {
+it('does not give a VIP to a peer whose own keepalived.conf has another instance', async () => {
   const config = (own: number, peer: number, vip: number): string =>
-    `vrrp_instance VI {\ninterface eth0\nvirtual_router_id 7\nunicast_src_ip 10.0.0.${own}\nunicast_peer {\n10.0.0.${peer}\n}\nvirtual_ipaddress {\n10.0.0.${vip}\n}\n}\n`;
+    `vrrp_instance VI {\ninterface eth0\nvirtual_router_id ${vip}\nunicast_src_ip 10.0.0.${own}\nunicast_peer {\n10.0.0.${peer}\n}\nvirtual_ipaddress {\n10.0.0.${vip}\n}\n}\n`;
   const { endpoints } = await designOf({
     'lb1/keepalived.conf': config(1, 2, 100),
     'lb2/keepalived.conf': config(2, 1, 101),
