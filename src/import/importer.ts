@@ -1,4 +1,4 @@
-import type { TypedList } from '../design/commands/table/list-row.ts';
+import type { TypedList } from '../design/lists/list-row.ts';
 import type { Message } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 import type { Disagreement } from './disagreement.ts';

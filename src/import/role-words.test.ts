@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { knownRolesIn } from '../design/commands/table/words.ts';
+import { knownRolesIn } from '../design/lists/words.ts';
 import { addressesIn } from './configs/account/mentions.ts';
 import { roleOfName } from './configs/text/role-of-name.ts';
 import { roleOfGroup } from './configs/tools/ansible.ts';

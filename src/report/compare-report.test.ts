@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { topology } from '../testing/topology-builder.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
-import { compareDesigns } from '../verdict/advice/compare.ts';
+import { compareDesigns } from '../advice/compare.ts';
 import { comparisonMarkdown } from './compare-report.ts';
 
 const designWithBalancersIn = (name: string, in_: readonly string[]) =>

@@ -2,7 +2,7 @@ import { publishableIndex } from '../design/graph/publishable-index.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import { message, type Language } from '../design/model/message.ts';
 import { joinWithAnd } from '../design/model/wording/join-list.ts';
-import type { DesignComparison } from '../verdict/advice/comparison.ts';
+import type { DesignComparison } from '../advice/comparison.ts';
 import { judge } from '../verdict/judge/judge.ts';
 import { fullVerdictText } from '../verdict/statement/statement.ts';
 import {

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 const src = path.resolve(import.meta.dirname, '../../src');
 
 /** The code of `design` and `verdict` by its path, without comments and texts. */
-const sources = ['design', 'verdict']
+const sources = ['design', 'verdict', 'advice']
   .flatMap((folder) =>
     readdirSync(path.join(src, folder), { recursive: true, encoding: 'utf8' }).map(
       (name) => `${folder}/${name.replaceAll('\\', '/')}`,

@@ -7,8 +7,8 @@ import type { Topology } from '../../design/model/topology.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
 import { stackedDesign } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { advise } from '../../verdict/advice/advise.ts';
-import { designAfter } from '../../verdict/advice/next-changes.ts';
+import { advise } from '../../advice/advise.ts';
+import { designAfter } from '../../advice/next-changes.ts';
 import { planChange } from '../make-plan.ts';
 import { withOnlyPlaceholders } from '../../testing/designs/placeholders.ts';
 

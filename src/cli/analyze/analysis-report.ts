@@ -1,10 +1,10 @@
-import type { NextChange } from '../../verdict/advice/next-changes.ts';
+import type { NextChange } from '../../advice/next-changes.ts';
 import { verdictForAnyPlacement } from '../../verdict/analysis/decisive-locations.ts';
 import { analyseExactly, usualNodes } from '../../verdict/analysis/exact/analyse.ts';
 import type { Analysis, CutSetGroup } from '../../verdict/analysis/exact/analysis.ts';
 import { listCutSets } from '../../verdict/analysis/exact/cut-set-listing.ts';
 import type { Verdict } from '../../verdict/analysis/verdict.ts';
-import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
+import { recommendedChanges } from '../../advice/next-changes.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { bestCaseVerdictOf, type BetterCase } from '../../verdict/statement/dependence.ts';
 import type { CliEnvironment } from '../command.ts';

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { solveGoal } from '../../verdict/goal/answer.ts';
+import { solveGoal } from '../../advice/goal/answer.ts';
 import { message, joinMessagesWith, localizedTexts } from '../../design/model/message.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
 import { emptyTopology } from '../../design/model/topology.ts';

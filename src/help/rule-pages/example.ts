@@ -1,4 +1,4 @@
-import { compareDesigns } from '../../verdict/advice/compare.ts';
+import { compareDesigns } from '../../advice/compare.ts';
 import { applyFix } from '../../verdict/diagnostics/fix.ts';
 import {
   diagnosticKey,

@@ -7,10 +7,10 @@ import { countCases } from '../../testing/generators/count-cases.ts';
 import { haproxyFile, importFiles } from '../../testing/imports/imported.ts';
 import { shownResource, shownState } from '../../testing/imports/terraform-state.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
-import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
+import { recommendedChanges } from '../../advice/next-changes.ts';
 import { etcdPlacementOffers } from '../../design/commands/offers/families/etcd-placement.ts';
 import { applyEachOffer } from '../../testing/edits/offered.ts';
-import { hasUnacceptableDrawback } from '../../verdict/advice/never-traded.ts';
+import { hasUnacceptableDrawback } from '../../advice/never-traded.ts';
 
 const three = [1, 2, 3];
 const masters = three.map((n) => `m${n} 10.0.0.1${n}`);

@@ -1,4 +1,4 @@
-import type { ListChoices } from '../../design/commands/table/list-row.ts';
+import type { ListChoices } from '../../design/lists/list-row.ts';
 import { codeBlocks } from '../markdown-blocks.ts';
 import type { ConfigReader } from './facts.ts';
 import { configReaders } from './registry.ts';

@@ -4,7 +4,7 @@ import { etcdAccessOf, indexTopology } from '../../design/graph/topology-index.t
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imports/imported.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { matchingReaderIds } from './read-configs.ts';
-import { bestRepair } from '../../verdict/advice/advise.ts';
+import { bestRepair } from '../../advice/advise.ts';
 import { fixFor } from '../../verdict/diagnostics/fix.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { judge } from '../../verdict/judge/judge.ts';

@@ -6,7 +6,7 @@ import { runToEnd } from '../../design/model/utils/run-to-end.ts';
 import { describeCounts } from '../../picture/mermaid/words.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imports/imported.ts';
-import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
+import { recommendedChanges } from '../../advice/next-changes.ts';
 import { fullVerdictText } from '../../verdict/statement/statement.ts';
 import { sameValue } from '../../design/model/utils/same-value.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { shouldReplaceHosts } from '../../design/commands/table/replace-hosts.ts';
+import { shouldReplaceHosts } from '../../design/lists/replace-hosts.ts';
 import { proposedHostName } from '../../verdict/diagnostics/support/host-names.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';

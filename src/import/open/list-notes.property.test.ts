@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { planTablePaste } from '../../design/commands/table/plan-table.ts';
-import { readTable } from '../../design/commands/table/read-table.ts';
+import { planTablePaste } from '../../design/lists/plan-table.ts';
+import { readTable } from '../../design/lists/read-table.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { designFromPastedHosts } from '../../testing/edits/pasted-rows.ts';
 import { parseHostList } from '../configs/tools/read-list.ts';

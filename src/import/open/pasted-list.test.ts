@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { nextSketchStep } from '../../design/commands/layers/sketch-steps.ts';
-import { elementsToTsv } from '../../design/commands/table/write-rows.ts';
+import { elementsToTsv } from '../../design/lists/write-rows.ts';
 import { withoutPlaceholderAddresses } from '../../design/model/provenance/placeholder-network.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';

@@ -1,4 +1,4 @@
-import { tableLimits } from '../../design/commands/table/table-from-cells.ts';
+import { tableLimits } from '../../design/lists/table-from-cells.ts';
 
 /** The row limit of a sheet, with room for title rows above the table's header. */
 const mostRows = tableLimits.rows + 100;

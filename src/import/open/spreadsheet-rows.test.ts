@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { readTable } from '../../design/commands/table/read-table.ts';
+import { readTable } from '../../design/lists/read-table.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { designFromPastedHosts, pasteHostList } from '../../testing/edits/pasted-rows.ts';
 import { importedAndPasted } from '../../testing/imports/both-builders.ts';

@@ -1,8 +1,8 @@
 import { strFromU8, strToU8, zipSync } from 'fflate';
-import { placeFields } from '../../design/commands/table/words.ts';
-import { readTable } from '../../design/commands/table/read-table.ts';
-import { tableLimits } from '../../design/commands/table/table-from-cells.ts';
-import { cellsToTsv } from '../../design/commands/table/write-rows.ts';
+import { placeFields } from '../../design/lists/words.ts';
+import { readTable } from '../../design/lists/read-table.ts';
+import { tableLimits } from '../../design/lists/table-from-cells.ts';
+import { cellsToTsv } from '../../design/lists/write-rows.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { unzipUpTo } from '../../design/persistence/unzip-up-to.ts';
 import { isConfig, type GivenConfig } from '../configs/read-configs.ts';

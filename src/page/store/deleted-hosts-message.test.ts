@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage, verbatim } from '../../design/model/message.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { planSwitchOption } from '../../verdict/advice/switches/switch-options.ts';
+import { planSwitchOption } from '../../advice/switches/switch-options.ts';
 import { deletedHostsMessage } from './deleted-hosts-message.ts';
 import { createDocumentStore } from './document-store.ts';
 

@@ -5,7 +5,7 @@ import {
   mayHaveLostHosts,
   withLostHosts,
   type PlannedGrowth,
-} from '../../verdict/advice/switches/recall-lost-hosts.ts';
+} from '../../advice/switches/recall-lost-hosts.ts';
 import type { DocumentState } from './document-store.ts';
 
 type DesignWithHistory = Pick<DocumentState, 'topology' | 'history'>;

@@ -9,7 +9,7 @@ import type {
   LocationKind,
   Topology,
 } from '../../design/model/topology.ts';
-import type { Goal } from '../../verdict/goal/goal.ts';
+import type { Goal } from '../../advice/goal/goal.ts';
 import type { Assessment } from './assessment.ts';
 import type { ShownComparison } from './comparison.ts';
 import type { Imported } from './imported.ts';

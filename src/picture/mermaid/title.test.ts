@@ -4,7 +4,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
-import { lossAcceptanceOf } from '../../verdict/advice/accept-loss.ts';
+import { lossAcceptanceOf } from '../../advice/accept-loss.ts';
 import { captionOf } from '../files/drawn/caption.ts';
 import { drawViewWithPanelOptions } from './short-view.ts';
 import { verdictInTitle, withoutVerdict } from './title.ts';

@@ -1,7 +1,7 @@
 import { applyCommand } from '../../design/commands/apply.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { lossAcceptanceOf } from '../../verdict/advice/accept-loss.ts';
+import { lossAcceptanceOf } from '../../advice/accept-loss.ts';
 
 /** The design after “Accept the risk”, so that its scripts run. Unchanged if that is not offered. */
 export function withAcceptedRisk(topology: Topology): Topology {

@@ -1,6 +1,6 @@
-import type { Table } from '../../design/commands/table/column-fields.ts';
-import type { ListChoices } from '../../design/commands/table/list-row.ts';
-import { planTablePaste, type TablePlan } from '../../design/commands/table/plan-table.ts';
+import type { Table } from '../../design/lists/column-fields.ts';
+import type { ListChoices } from '../../design/lists/list-row.ts';
+import { planTablePaste, type TablePlan } from '../../design/lists/plan-table.ts';
 import { domainChain, indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import { renderMessage } from '../../design/model/message.ts';

@@ -5,11 +5,11 @@ import { indexTopology, type TopologyIndex } from '../../design/graph/topology-i
 import { renderMessage } from '../../design/model/message.ts';
 import { properties } from '../../design/model/properties/registry.ts';
 import type { Host, Topology } from '../../design/model/topology.ts';
-import { optionOf, type Chooser } from '../../verdict/advice/switches/choosers.ts';
-import { propertySwitchCommands } from '../../verdict/advice/switches/property-switch.ts';
-import { effectsOfSwitch, wordEffects } from '../../verdict/advice/switches/describe-switch.ts';
-import { planSwitch } from '../../verdict/advice/switches/plan-switch.ts';
-import { switchFront } from '../../verdict/advice/switches/switch-front.ts';
+import { optionOf, type Chooser } from '../../advice/switches/choosers.ts';
+import { propertySwitchCommands } from '../../advice/switches/property-switch.ts';
+import { effectsOfSwitch, wordEffects } from '../../advice/switches/describe-switch.ts';
+import { planSwitch } from '../../advice/switches/plan-switch.ts';
+import { switchFront } from '../../advice/switches/switch-front.ts';
 import { topology } from '../topology-builder.ts';
 
 export const optionsOfChooser: Readonly<Record<Chooser, readonly string[]>> = {

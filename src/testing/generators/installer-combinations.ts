@@ -4,7 +4,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { InstallerId } from '../../design/model/control-plane/installer.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { makeEtcdExternal } from '../../design/commands/layers/etcd-placement.ts';
-import { applyLoadBalancingChoice } from '../../verdict/advice/choose-front.ts';
+import { applyLoadBalancingChoice } from '../../advice/choose-front.ts';
 import { chooseInstaller } from '../designs/distribution-designs.ts';
 
 /** Each kind of endpoint with each place of etcd, with and without workers, by the page's edits. */

@@ -9,9 +9,9 @@ import { planHostMove, planTypedAddress } from '../../design/commands/series/typ
 import { withFollowingNames } from '../../design/graph/host-names.ts';
 import { renderMessage, verbatim } from '../../design/model/message.ts';
 import type { Host, Topology } from '../../design/model/topology.ts';
-import type { Repair } from '../../verdict/advice/advise.ts';
-import type { Chooser } from '../../verdict/advice/switches/choosers.ts';
-import { withLostHosts } from '../../verdict/advice/switches/recall-lost-hosts.ts';
+import type { Repair } from '../../advice/advise.ts';
+import type { Chooser } from '../../advice/switches/choosers.ts';
+import { withLostHosts } from '../../advice/switches/recall-lost-hosts.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 import { designFromPastedHosts, pasteHostList } from '../edits/pasted-rows.ts';
 import { SwitchingUser } from '../edits/switching-user.ts';

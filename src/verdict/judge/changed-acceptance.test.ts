@@ -5,10 +5,13 @@ import { fatalLossRule, isAcceptance } from '../../design/model/requirements/wai
 import { message } from '../../design/model/message.ts';
 import { inEnglish } from '../../testing/verdict/tell-scenario.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
-import { lossAcceptanceOf } from '../advice/accept-loss.ts';
-import { compareVerdicts } from '../advice/consequences.ts';
-import { endNeedlessAcceptances, withoutNeedlessAcceptances } from '../advice/end-acceptances.ts';
-import { designAfter } from '../advice/next-changes.ts';
+import { lossAcceptanceOf } from '../../advice/accept-loss.ts';
+import { compareVerdicts } from '../../advice/consequences.ts';
+import {
+  endNeedlessAcceptances,
+  withoutNeedlessAcceptances,
+} from '../../advice/end-acceptances.ts';
+import { designAfter } from '../../advice/next-changes.ts';
 import { problemsOf } from '../diagnostics/run.ts';
 import { waiveCommand } from '../diagnostics/waive.ts';
 import { judge } from './judge.ts';

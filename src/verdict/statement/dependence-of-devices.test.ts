@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { bestRepair } from '../advice/advise.ts';
+import { bestRepair } from '../../advice/advise.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { answerFirstQuestion, conditionalVerdictText } from '../../testing/verdict/open-verdict.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
 import { ordinaryDesign } from '../../testing/generators/ordinary-design.ts';
-import { loadBalancingChoices } from '../advice/front-choices.ts';
+import { loadBalancingChoices } from '../../advice/front-choices.ts';
 
 it('marks each front like its verdict, if another front shows that the rest is sound', async () => {
   const count = countCases();

@@ -6,7 +6,7 @@ import { runCommands } from '../../testing/edits/run-commands.ts';
 import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { checkDesign } from '../diagnostics/run.ts';
-import { recommendedChanges } from '../advice/next-changes.ts';
+import { recommendedChanges } from '../../advice/next-changes.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { judge } from '../judge/judge.ts';
 

@@ -1,5 +1,5 @@
 import type { DesignDraft } from '../../design/commands/draft.ts';
-import { placeFields } from '../../design/commands/table/words.ts';
+import { placeFields } from '../../design/lists/words.ts';
 import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { groupBy } from '../../design/model/utils/group-by.ts';
 import { isSameLocation, locationKey } from '../../design/model/wording/location-name.ts';

@@ -14,7 +14,7 @@ import { typeAddress } from '../../testing/designs/sketch.ts';
 import { requirementsFor } from '../../report/requirements.ts';
 import { designFromPastedHosts } from '../../testing/edits/pasted-rows.ts';
 import { runCommands } from '../../testing/edits/run-commands.ts';
-import { bestRepair } from '../advice/advise.ts';
+import { bestRepair } from '../../advice/advise.ts';
 import { judge } from '../judge/judge.ts';
 import { allGuessedFacts } from '../statement/place-facts.ts';
 import { describeNeeds } from '../statement/statement.ts';

@@ -6,7 +6,7 @@ import {
   type GroupCell,
   type GroupingKind,
 } from '../../design/commands/moving/group-hosts.ts';
-import { replaceSharedCellFacts } from '../../design/commands/table/shared-columns.ts';
+import { replaceSharedCellFacts } from '../../design/lists/shared-columns.ts';
 import { apiComponents } from '../../design/graph/domains.ts';
 import {
   domainChain,

@@ -6,7 +6,7 @@ import { runCommands } from '../../testing/edits/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { answerFirstQuestion, conditionalVerdictText } from '../../testing/verdict/open-verdict.ts';
-import { switchFront } from '../advice/switches/switch-front.ts';
+import { switchFront } from '../../advice/switches/switch-front.ts';
 import { checkDesign } from '../diagnostics/run.ts';
 import { questionOf } from './questions.ts';
 import { judge } from '../judge/judge.ts';

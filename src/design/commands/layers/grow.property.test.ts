@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runCommands } from '../../../testing/edits/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
-import { familiesWithFixes } from '../../../verdict/advice/diagnostic-fixes.ts';
+import { familiesWithFixes } from '../../../advice/diagnostic-fixes.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
 import type { ComponentKind, Topology } from '../../model/topology.ts';

@@ -3,7 +3,7 @@ import { addressAfter, ipToBigInt } from '../../model/network/address-range.ts';
 import { nthAddress, type Cidr } from '../../model/network/ip.ts';
 import { groupBy } from '../../model/utils/group-by.ts';
 import { firstProposed, nextAddress, nextAddressOrFirst } from '../parts/free-addresses.ts';
-import { layerRank } from '../table/row-order.ts';
+import { layerRank } from './row-order.ts';
 
 interface Assignment {
   /** The first address. The others follow without gaps. */

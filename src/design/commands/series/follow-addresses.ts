@@ -16,7 +16,7 @@ import type { Endpoint, Host, Topology } from '../../model/topology.ts';
 import { groupBy } from '../../model/utils/group-by.ts';
 import { isDualStack } from '../elements/fill-addresses.ts';
 import { takenAddresses } from '../parts/free-addresses.ts';
-import { hostsByLayer, layerRank } from '../table/row-order.ts';
+import { hostsByLayer, layerRank } from './row-order.ts';
 import { assignAddresses } from './assign-addresses.ts';
 import {
   hasNetworkAcrossSites,

@@ -6,7 +6,7 @@ import { hasHolders } from '../../model/schema/endpoint-traits.ts';
 import type { Command } from '../command.ts';
 import { refuseCommand } from '../definition.ts';
 import { commandDefinitionOf } from '../registry.ts';
-import { addressesInCell } from '../table/cell-addresses.ts';
+import { addressesInCell } from './cell-addresses.ts';
 import { followingAddresses } from './follow-addresses.ts';
 import { withFollowers } from './follow.ts';
 import {

@@ -1,4 +1,4 @@
-import { placeFields } from '../../../design/commands/table/words.ts';
+import { placeFields } from '../../../design/lists/words.ts';
 import { locationKey } from '../../../design/model/wording/location-name.ts';
 import type { Fact } from '../facts.ts';
 

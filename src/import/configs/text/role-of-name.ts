@@ -1,4 +1,4 @@
-import { readRoles } from '../../../design/commands/table/words.ts';
+import { readRoles } from '../../../design/lists/words.ts';
 import { createRoleFinder } from '../../../design/model/wording/role-words.ts';
 import { isOfOtherProgram } from '../account/mentions.ts';
 import type { HostFact } from '../facts.ts';

@@ -1,4 +1,4 @@
-import { locationKindOfLabel } from '../../../design/commands/table/headings.ts';
+import { locationKindOfLabel } from '../../../design/lists/headings.ts';
 import { groupBy } from '../../../design/model/utils/group-by.ts';
 import type { HostFact } from '../facts.ts';
 import { roleOfName } from '../text/role-of-name.ts';

@@ -1,15 +1,15 @@
-import { addressesInCell } from '../../../design/commands/table/cell-addresses.ts';
-import { locationKindOfLabel } from '../../../design/commands/table/headings.ts';
-import { isRemarkOnHosts } from '../../../design/commands/table/list-notes.ts';
-import type { ListRow } from '../../../design/commands/table/list-row.ts';
-import { programOf, rolesOfPrograms } from '../../../design/commands/table/programs.ts';
+import { addressesInCell } from '../../../design/commands/series/cell-addresses.ts';
+import { locationKindOfLabel } from '../../../design/lists/headings.ts';
+import { isRemarkOnHosts } from '../../../design/lists/list-notes.ts';
+import type { ListRow } from '../../../design/lists/list-row.ts';
+import { programOf, rolesOfPrograms } from '../../../design/lists/programs.ts';
 import {
   fieldOfHeader,
   knownRolesIn,
   partsOfRoleCell,
   plainWord,
   storageDevice,
-} from '../../../design/commands/table/words.ts';
+} from '../../../design/lists/words.ts';
 import { ipFamily } from '../../../design/model/network/ip.ts';
 import { mayBeClusters, otherAddressHeads, type UnusedColumn } from './table-columns.ts';
 

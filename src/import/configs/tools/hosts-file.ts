@@ -1,7 +1,7 @@
-import { isHeaderRow } from '../../../design/commands/table/column-fields.ts';
-import { locationKindOfLabel } from '../../../design/commands/table/headings.ts';
-import { hostsFileComments } from '../../../design/commands/table/outline.ts';
-import { fieldOfHeader, placeFields, readRoles } from '../../../design/commands/table/words.ts';
+import { isHeaderRow } from '../../../design/lists/column-fields.ts';
+import { locationKindOfLabel } from '../../../design/lists/headings.ts';
+import { hostsFileComments } from '../../../design/lists/outline.ts';
+import { fieldOfHeader, placeFields, readRoles } from '../../../design/lists/words.ts';
 import { groupBy } from '../../../design/model/utils/group-by.ts';
 import { canonicalIp } from '../../../design/model/network/ip.ts';
 import { message, type Localized } from '../../../design/model/message.ts';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { elementsToTsv } from '../../../design/commands/table/write-rows.ts';
+import { elementsToTsv } from '../../../design/lists/write-rows.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { templates } from '../../../design/model/templates/registry.ts';
 import {

@@ -1,4 +1,4 @@
-import { fieldOfHeader } from '../../../design/commands/table/words.ts';
+import { fieldOfHeader } from '../../../design/lists/words.ts';
 import { locationKey } from '../../../design/model/wording/location-name.ts';
 
 /** The runs of letters and of digits in a name, in lower case. */

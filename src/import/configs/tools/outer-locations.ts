@@ -1,6 +1,6 @@
-import type { ListRow } from '../../../design/commands/table/list-row.ts';
-import type { Cells } from '../../../design/commands/table/merged-cells.ts';
-import { locationInCell } from '../../../design/commands/table/words.ts';
+import type { ListRow } from '../../../design/lists/list-row.ts';
+import type { Cells } from '../../../design/lists/merged-cells.ts';
+import { locationInCell } from '../../../design/lists/words.ts';
 import { groupBy } from '../../../design/model/utils/group-by.ts';
 import { locationKey } from '../../../design/model/wording/location-name.ts';
 

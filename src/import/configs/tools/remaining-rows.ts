@@ -1,10 +1,10 @@
 import { applyOrThrow } from '../../../design/commands/apply.ts';
-import { planTablePaste } from '../../../design/commands/table/plan-table.ts';
+import { planTablePaste } from '../../../design/lists/plan-table.ts';
 import type { CloudLoadBalancer, Topology } from '../../../design/model/topology.ts';
 import { withLeftOut } from '../../left-out.ts';
 import type { LocatedReading } from '../facts.ts';
 import { recordUnclearCells } from './table-columns.ts';
-import { withSharedColumns } from '../../../design/commands/table/shared-columns.ts';
+import { withSharedColumns } from '../../../design/lists/shared-columns.ts';
 
 /**
  * Applies the rows of a host list that gave no fact, such as an empty zone, and records unclear

@@ -1,6 +1,6 @@
 import { unnamedImportName } from '../../../design/model/blank-topology.ts';
-import type { Table } from '../../../design/commands/table/column-fields.ts';
-import { type TableReading, readTable } from '../../../design/commands/table/read-table.ts';
+import type { Table } from '../../../design/lists/column-fields.ts';
+import { type TableReading, readTable } from '../../../design/lists/read-table.ts';
 import { assembleDesign } from '../assemble/assemble.ts';
 import { withInstallerDetection } from '../distributions/installer-marks.ts';
 import { hasHeredoc } from '../text/shell-text.ts';

@@ -1,11 +1,7 @@
-import { hasMasterRole, endsWithDigit } from '../../../design/commands/table/column-fields.ts';
-import { usualInterface } from '../../../design/commands/table/guess-columns.ts';
-import { locationKindOfLabel } from '../../../design/commands/table/headings.ts';
-import {
-  fieldOfHeader,
-  guessFieldOfHeader,
-  storageDevice,
-} from '../../../design/commands/table/words.ts';
+import { hasMasterRole, endsWithDigit } from '../../../design/lists/column-fields.ts';
+import { usualInterface } from '../../../design/lists/guess-columns.ts';
+import { locationKindOfLabel } from '../../../design/lists/headings.ts';
+import { fieldOfHeader, guessFieldOfHeader, storageDevice } from '../../../design/lists/words.ts';
 import type { HostFact } from '../facts.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
 import type { InventoryHost } from './ansible-inventory.ts';

@@ -1,4 +1,4 @@
-import { isBareRole } from '../../../design/commands/table/words.ts';
+import { isBareRole } from '../../../design/lists/words.ts';
 import { isPlural, toPaddedWords } from '../shapes/roles.ts';
 import { isTakenAsStated, originalShapeIdOf, type ReadDiagram } from '../simplify/drawing.ts';
 import { isLayerDrawnAsOneShape, type DiagramPart } from './parts.ts';

@@ -3,7 +3,7 @@ import {
   planPaste,
   type PastePlace,
 } from '../../../design/commands/parts/plan-paste.ts';
-import { mayListHosts, whyNoHostList } from '../../../design/commands/table/read-table.ts';
+import { mayListHosts, whyNoHostList } from '../../../design/lists/read-table.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { CopiedPart } from '../../../design/model/copied-part.ts';

@@ -1,4 +1,4 @@
-import { isSwitchStep } from '../../../verdict/advice/switches/choosers.ts';
+import { isSwitchStep } from '../../../advice/switches/choosers.ts';
 import { loadUndoSteps, saveUndoSteps } from '../../platform/storage/history-storage.ts';
 import { storedTextOf } from '../../platform/storage/stored-design.ts';
 import type { DocumentState, DocumentStore } from '../../store/document-store.ts';

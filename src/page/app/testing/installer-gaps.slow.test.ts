@@ -8,7 +8,7 @@ import { installerGapsOf, type GapId } from '../../../design/site/installer-gaps
 import { chooseInstaller } from '../../../testing/designs/distribution-designs.ts';
 import { withAddressesByName } from '../../../testing/plans/planned.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
-import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
+import { loadBalancingChoices } from '../../../advice/front-choices.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
 import { ownSetupEdit } from '../../platform/react/own-setup.ts';
 import { LineUser } from './line-user.ts';

@@ -2,8 +2,8 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { runToEnd } from '../../../design/model/utils/run-to-end.ts';
-import { labelAmongRepairs } from '../../../verdict/advice/describe-repair.ts';
-import { loadBalancingMenu } from '../../../verdict/advice/load-balancing-menu.ts';
+import { labelAmongRepairs } from '../../../advice/describe-repair.ts';
+import { loadBalancingMenu } from '../../../advice/load-balancing-menu.ts';
 import { assessDesign } from '../../platform/jobs/assess.ts';
 import { verdictLineButtons } from '../../store/verdict-line-buttons.ts';
 

@@ -15,8 +15,8 @@ import { verdictLineButtons, type LineButtons } from '../../store/verdict-line-b
 import { paletteKind, paletteItems, type DropPlace } from '../../store/place-item.ts';
 import { createSessionStore, type PaletteItem } from '../../store/session-store.ts';
 import { isUnfinished } from '../../../design/graph/sketch.ts';
-import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
-import { recommendedLoadBalancing } from '../../../verdict/advice/recommended-load-balancing.ts';
+import { loadBalancingChoices } from '../../../advice/front-choices.ts';
+import { recommendedLoadBalancing } from '../../../advice/recommended-load-balancing.ts';
 import type { Fix } from '../../../verdict/diagnostics/diagnostic.ts';
 
 /** A palette entry, and which of the design's hosts and locations it is dropped on. */

@@ -15,7 +15,7 @@ import { hostRows, type HostsTableCell } from '../../features/hosts/rows.ts';
 import { cellsOfDiagnostic, type HostsCell } from '../../store/hosts-cell.ts';
 import { LineUser, arbitraryDrop } from './line-user.ts';
 import { fillAddressesCommand } from './page-edits.ts';
-import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
+import { loadBalancingChoices } from '../../../advice/front-choices.ts';
 import { waiveCommand } from '../../../verdict/diagnostics/waive.ts';
 
 /** Ordinary networks, those that overlap the pod or the service network, and tiny ones. */

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { renderMessage, type Message } from '../../../design/model/message.ts';
 import { countCases } from '../../../testing/generators/count-cases.ts';
 import { designFromPastedHosts } from '../../../testing/edits/pasted-rows.ts';
-import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
+import { loadBalancingChoices } from '../../../advice/front-choices.ts';
 import { LineUser } from './line-user.ts';
 import { indexWithoutAssumptions } from '../../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';

@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import type { NextChange } from '../../../verdict/advice/next-changes.ts';
-import { damagedClusterNotice } from '../../../verdict/advice/damaged-cluster-notice.ts';
+import type { NextChange } from '../../../advice/next-changes.ts';
+import { damagedClusterNotice } from '../../../advice/damaged-cluster-notice.ts';
 import { downtimeText } from '../../../verdict/analysis/exact/availability-text.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useJob } from '../../platform/react/use-job.ts';
@@ -12,7 +12,7 @@ import { announce } from '../../ui/announce.ts';
 import { Button } from '../../ui/button.tsx';
 import styles from './analysis.module.css';
 import { texts } from './texts.ts';
-import { describeRepairOutcome, repairId } from '../../../verdict/advice/describe-repair.ts';
+import { describeRepairOutcome, repairId } from '../../../advice/describe-repair.ts';
 import { asSentences } from '../../../verdict/statement/statement.ts';
 import { useHoverPreview } from '../../platform/react/preview.ts';
 

@@ -1,6 +1,6 @@
 import { ArrowRight, Check, Undo2 } from 'lucide-react';
 import { useId, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
-import type { Effect } from '../../../verdict/advice/consequences.ts';
+import type { Effect } from '../../../advice/consequences.ts';
 import { describeChanges, type DescribedChange } from '../../../design/diff/describe-changes.ts';
 import { verbatim } from '../../../design/model/message.ts';
 import { useJob } from '../../platform/react/use-job.ts';

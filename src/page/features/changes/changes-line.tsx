@@ -1,6 +1,6 @@
 import { ArrowRight, CircleHelp } from 'lucide-react';
 import { useEffect, type ReactNode } from 'react';
-import type { Stance } from '../../../verdict/advice/consequences.ts';
+import type { Stance } from '../../../advice/consequences.ts';
 import { useNarrow } from '../../platform/react/narrow.ts';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';

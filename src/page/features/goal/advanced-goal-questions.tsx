@@ -3,7 +3,7 @@ import { installers } from '../../../design/model/control-plane/installer.ts';
 import { translateLabel } from '../../../design/model/properties/registry.ts';
 import { installerIds } from '../../../design/model/schema/cluster.ts';
 import { useLanguage } from '../../platform/react/workspace.tsx';
-import { mostGoalHosts } from '../../../verdict/goal/goal.ts';
+import { mostGoalHosts } from '../../../advice/goal/goal.ts';
 import { numberNeeded } from '../../fields/typed-number.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { ChoiceChips } from '../../ui/chips.tsx';

@@ -1,6 +1,6 @@
 import { useState, type ReactElement } from 'react';
-import { zonesNamed } from '../../../verdict/goal/goal.ts';
-import { withPastedHosts } from '../../../verdict/goal/pasted-hosts.ts';
+import { zonesNamed } from '../../../advice/goal/goal.ts';
+import { withPastedHosts } from '../../../advice/goal/pasted-hosts.ts';
 import type { Message } from '../../../design/model/message.ts';
 import { useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { useRef, type ReactElement } from 'react';
-import type { Goal } from '../../../verdict/goal/goal.ts';
+import type { Goal } from '../../../advice/goal/goal.ts';
 import { useCloseOnBack } from '../../platform/react/use-close-on-back.ts';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useSession, useText } from '../../platform/react/workspace.tsx';

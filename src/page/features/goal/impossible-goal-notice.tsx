@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
-import type { GoalAnswer } from '../../../verdict/goal/answer.ts';
-import type { Goal } from '../../../verdict/goal/goal.ts';
+import type { GoalAnswer } from '../../../advice/goal/answer.ts';
+import type { Goal } from '../../../advice/goal/goal.ts';
 import { DesignPicture } from '../../platform/react/design-picture.tsx';
 import { useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';

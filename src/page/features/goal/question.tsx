@@ -1,5 +1,5 @@
 import type { ReactElement, ReactNode } from 'react';
-import type { Goal } from '../../../verdict/goal/goal.ts';
+import type { Goal } from '../../../advice/goal/goal.ts';
 import { domainKindNoun } from '../../../verdict/analysis/words.ts';
 import type { ZoneKind } from '../../../design/model/requirements/survival-goal.ts';
 import { useText } from '../../platform/react/workspace.tsx';

@@ -1,7 +1,7 @@
 import { Minus, Plus } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { Survival, ZoneKind } from '../../../design/model/requirements/survival-goal.ts';
-import { mostGoalHosts, withZoneKind, type Goal } from '../../../verdict/goal/goal.ts';
+import { mostGoalHosts, withZoneKind, type Goal } from '../../../advice/goal/goal.ts';
 import { cluster } from '../../../design/model/properties/settings.ts';
 import { environments, zoneKinds } from '../../../design/model/topology.ts';
 import { useText } from '../../platform/react/workspace.tsx';

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
-import { azureRegions } from '../../../verdict/goal/azure-regions.ts';
-import { hasDefaultZoneName, mostGoalZones, zonesNamed } from '../../../verdict/goal/goal.ts';
-import { roundTripRange } from '../../../verdict/goal/round-trips.ts';
+import { azureRegions } from '../../../advice/goal/azure-regions.ts';
+import { hasDefaultZoneName, mostGoalZones, zonesNamed } from '../../../advice/goal/goal.ts';
+import { roundTripRange } from '../../../advice/goal/round-trips.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { Menu, MenuEntries } from '../../ui/menu.tsx';

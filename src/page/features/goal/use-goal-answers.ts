@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { goalOfDesign } from '../../../verdict/goal/goal-of-design.ts';
+import { goalOfDesign } from '../../../advice/goal/goal-of-design.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
 import { dialogData } from '../../store/open-dialog.ts';
 import type { GoalAnswers } from '../../store/session-store.ts';

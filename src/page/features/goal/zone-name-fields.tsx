@@ -1,6 +1,6 @@
 import { Plus, X } from 'lucide-react';
 import { useRef, type ReactElement } from 'react';
-import { freeZoneName, mostGoalZones, zonesNamed } from '../../../verdict/goal/goal.ts';
+import { freeZoneName, mostGoalZones, zonesNamed } from '../../../advice/goal/goal.ts';
 import { limits } from '../../../design/model/topology.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';

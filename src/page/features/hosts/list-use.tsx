@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
-import { type ListChoices, rowsWithRole } from '../../../design/commands/table/list-row.ts';
-import { shouldReplaceHosts } from '../../../design/commands/table/replace-hosts.ts';
+import { type ListChoices, rowsWithRole } from '../../../design/lists/list-row.ts';
+import { shouldReplaceHosts } from '../../../design/lists/replace-hosts.ts';
 import { describeSkippedInput, type LeftOut } from '../../../design/model/provenance/left-out.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { mixedClusters } from '../../../import/configs/tools/list-clusters.ts';

@@ -9,7 +9,7 @@ import { planDuplicate, planPaste } from '../../../design/commands/parts/plan-pa
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
-import { familiesWithFixes } from '../../../verdict/advice/diagnostic-fixes.ts';
+import { familiesWithFixes } from '../../../advice/diagnostic-fixes.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { paletteItems } from '../../store/place-item.ts';
 import { planPaletteDrop } from '../../store/plan-palette-drop.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ListChoices } from '../../../design/commands/table/list-row.ts';
+import type { ListChoices } from '../../../design/lists/list-row.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { templateById } from '../../../design/model/templates/registry.ts';

@@ -22,9 +22,9 @@ import { designFromPastedHosts, parsePastedTable } from '../../../testing/edits/
 import { claimsOf, StatingUser, type SiteClaim } from '../../../testing/edits/stating-user.ts';
 import { countCases } from '../../../testing/generators/count-cases.ts';
 import { importedDesign } from '../../../testing/imports/host-files.ts';
-import { repairInPlace } from '../../../verdict/advice/advise.ts';
-import { buildGoalDesign } from '../../../verdict/goal/build.ts';
-import { usualGoal } from '../../../verdict/goal/goal.ts';
+import { repairInPlace } from '../../../advice/advise.ts';
+import { buildGoalDesign } from '../../../advice/goal/build.ts';
+import { usualGoal } from '../../../advice/goal/goal.ts';
 import { planKeepSuggestions, suggestionsIn } from './suggestions.ts';
 
 const pick = <T>(list: readonly T[], n: number): T => list[n % list.length]!;

@@ -1,4 +1,4 @@
-import { elementsToTsv } from '../../../design/commands/table/write-rows.ts';
+import { elementsToTsv } from '../../../design/lists/write-rows.ts';
 import { message } from '../../../design/model/message.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
 import { topologyIndex, useWorkspace } from '../../platform/react/workspace.tsx';

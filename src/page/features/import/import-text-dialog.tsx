@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { mayListHosts, whyNoHostList } from '../../../design/commands/table/read-table.ts';
+import { mayListHosts, whyNoHostList } from '../../../design/lists/read-table.ts';
 import type { ImportFailure } from '../../../import/importer.ts';
 import { candidatesOf, hasKnownFormat, readAnyFile } from '../../../import/open/read-any-file.ts';
 import { useSession, useText } from '../../platform/react/workspace.tsx';

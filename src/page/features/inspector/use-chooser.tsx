@@ -1,7 +1,7 @@
 import { useState, type ReactElement } from 'react';
-import { type PropertyChooser } from '../../../verdict/advice/switches/choosers.ts';
-import { propertySwitchCommands } from '../../../verdict/advice/switches/property-switch.ts';
-import type { SwitchOption } from '../../../verdict/advice/switches/switch-options.ts';
+import { type PropertyChooser } from '../../../advice/switches/choosers.ts';
+import { propertySwitchCommands } from '../../../advice/switches/property-switch.ts';
+import type { SwitchOption } from '../../../advice/switches/switch-options.ts';
 import { asSentences } from '../../../verdict/statement/statement.ts';
 import { severityOfColour } from '../../platform/react/severity-of-colour.ts';
 import { useJob } from '../../platform/react/use-job.ts';

@@ -10,8 +10,8 @@ import { Button, type ButtonProps } from '../../ui/button.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import { Tooltip } from '../../ui/tooltip.tsx';
 import { texts } from './texts.ts';
-import type { Repair } from '../../../verdict/advice/advise.ts';
-import { describeRepairOutcome } from '../../../verdict/advice/describe-repair.ts';
+import type { Repair } from '../../../advice/advise.ts';
+import { describeRepairOutcome } from '../../../advice/describe-repair.ts';
 import { useHoverPreview } from '../../platform/react/preview.ts';
 import styles from './verdict.module.css';
 

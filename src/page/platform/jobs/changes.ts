@@ -1,10 +1,10 @@
 import { failoverRows } from '../../../report/failover-times.ts';
-import { compareDesigns } from '../../../verdict/advice/compare.ts';
+import { compareDesigns } from '../../../advice/compare.ts';
 import {
   compareLosses,
   compareVerdicts,
   verdictEffectsOfChanges,
-} from '../../../verdict/advice/consequences.ts';
+} from '../../../advice/consequences.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 

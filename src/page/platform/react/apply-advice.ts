@@ -1,6 +1,6 @@
 import type { Command } from '../../../design/commands/command.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
-import type { Repair } from '../../../verdict/advice/advise.ts';
+import type { Repair } from '../../../advice/advise.ts';
 import { asSentences } from '../../../verdict/statement/statement.ts';
 import { markHostsAutoPlaced } from './addition.ts';
 import { useEdit } from './edit.ts';

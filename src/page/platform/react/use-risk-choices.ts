@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { Command } from '../../../design/commands/command.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
-import type { Repair } from '../../../verdict/advice/advise.ts';
-import { describeAcceptance, describeRepair } from '../../../verdict/advice/describe-repair.ts';
+import type { Repair } from '../../../advice/advise.ts';
+import { describeAcceptance, describeRepair } from '../../../advice/describe-repair.ts';
 import type { Assessment } from '../../store/assessment.ts';
 import { verdictLineButtons } from '../../store/verdict-line-buttons.ts';
 import { acceptLossEdit } from './accept-loss.ts';
