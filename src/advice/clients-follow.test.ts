@@ -3,7 +3,7 @@ import { threeMasterOffers } from '../design/commands/offers/families/front.ts';
 import { applyEachOffer } from '../testing/edits/offered.ts';
 import { applyCommand } from '../design/commands/apply.ts';
 import { printedVerdict } from '../testing/verdict/printed-verdict.ts';
-import { computeVerdict } from '../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../verdict/analysis/compute-tolerance.ts';
 import { applyFix } from '../verdict/diagnostics/fix.ts';
 import { runDiagnostics } from '../verdict/diagnostics/run.ts';
 import { endpointTargetOf } from '../design/graph/endpoint-target.ts';
@@ -73,7 +73,7 @@ it.each(starts)('clients use the new endpoint of a grown master: %s', (_, start)
     const index = indexTopology(grown);
     if (index.controlPlanes.length < 3) continue;
     const kind = endpointTargetOf(index)?.kind;
-    const tolerated = computeVerdict(index).tolerates.host?.tolerated;
+    const tolerated = computeTolerance(index).tolerates.host?.tolerated;
     expect({ way, kind, tolerated }).toMatchObject({
       kind: expect.stringMatching(/vip$|^external-lb$/),
       tolerated: 1,

@@ -1,4 +1,4 @@
-import { computeVerdict } from '../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../verdict/analysis/compute-tolerance.ts';
 import { evaluateScenario } from '../verdict/analysis/evaluate.ts';
 import { controlPlaneLocations } from '../verdict/analysis/scenario/what-ifs.ts';
 import { toleranceKinds, type ApiState, type Verdict } from '../verdict/analysis/verdict.ts';
@@ -130,7 +130,7 @@ function describeVerdictChange(
 const assessDesign = (topology: Topology): Judged => assessIndex(indexTopology(topology));
 
 function assessIndex(index: TopologyIndex): Judged {
-  return { ...judge(index), verdict: computeVerdict(index), index };
+  return { ...judge(index), verdict: computeTolerance(index), index };
 }
 
 /**
@@ -206,7 +206,9 @@ function lossOutcomesOf(index: TopologyIndex): (location: string | undefined) =>
 function outcomeOfLoss(index: TopologyIndex, location: string | undefined): ApiOutcome {
   const states =
     location === undefined
-      ? computeVerdict(index).single.flatMap(({ id, state }) => (index.hosts.has(id) ? state : []))
+      ? computeTolerance(index).single.flatMap(({ id, state }) =>
+          index.hosts.has(id) ? state : [],
+        )
       : evaluateScenario(index, { failed: [location] });
   const outcomes = new Set(states.map(({ api }) => toApiOutcome(api)));
   if (outcomes.size === 0 || outcomes.has('stops')) return 'stops';

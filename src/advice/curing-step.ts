@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
-import { computeVerdict } from '../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../verdict/analysis/compute-tolerance.ts';
 import { judge } from '../verdict/judge/judge.ts';
 import { withLikelyAnswers } from '../verdict/statement/likely-answers.ts';
 
@@ -14,7 +14,7 @@ export function curingStepNumber(
   if (steps.length < 2) return 0;
   const [lost] = judge(start).ids;
   const causesIn = (index: TopologyIndex) =>
-    computeVerdict(withLikelyAnswers(index)).single.find(({ id }) => id === lost)?.state.causes ??
+    computeTolerance(withLikelyAnswers(index)).single.find(({ id }) => id === lost)?.state.causes ??
     [];
   const causes = causesIn(start);
   const cure = steps.findIndex(({ after }) =>

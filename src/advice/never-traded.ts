@@ -8,7 +8,7 @@ import { type TopologyIndex, indexTopology } from '../design/graph/topology-inde
 import { addsRuledOutVip } from '../design/graph/vip-obstacle.ts';
 import { memoizeWeak } from '../design/model/utils/memoize.ts';
 import { listedUnknownFacts } from '../design/model/provenance/unknown-facts.ts';
-import { computeVerdict } from '../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../verdict/analysis/compute-tolerance.ts';
 import { availabilityOf } from '../verdict/analysis/exact/availability.ts';
 import { withComparableFigures } from '../verdict/analysis/exact/figures.ts';
 import { toleranceKinds } from '../verdict/analysis/verdict.ts';
@@ -77,8 +77,8 @@ function pinsClientsToOneMaster(before: TopologyIndex, after: TopologyIndex): bo
 function lowersTolerance(before: TopologyIndex, after: TopologyIndex): boolean {
   // The figures of such a design are those of the nodes, and outside clients have worse ones.
   if (hasOnlyInstallersProxy(withLikelyAnswers(before))) return false;
-  const was = computeVerdict(withLikelyAnswers(before)).tolerates;
-  const is = computeVerdict(withLikelyAnswers(after)).tolerates;
+  const was = computeTolerance(withLikelyAnswers(before)).tolerates;
+  const is = computeTolerance(withLikelyAnswers(after)).tolerates;
   return toleranceKinds.some((kind) => {
     // Surviving the loss of all arrays is no worse if fewer arrays are in use.
     if (kind === 'storage' && is.storage?.counterExample === null) return false;

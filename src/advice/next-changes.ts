@@ -1,7 +1,7 @@
 import { DesignDraft } from '../design/commands/draft.ts';
 import { possibleOffers, replayDraft } from '../design/commands/offers/offer.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
-import { computeVerdict } from '../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../verdict/analysis/compute-tolerance.ts';
 import { minutesPerYear } from '../verdict/analysis/exact/analysis.ts';
 import { availabilityOf } from '../verdict/analysis/exact/availability.ts';
 import { type ToleranceKind, toleranceKinds } from '../verdict/analysis/verdict.ts';
@@ -123,7 +123,7 @@ function withCostAndEffect(
 ): NextChange[] {
   const unavailability = availabilityOf(after)?.unavailability;
   if (unavailability === undefined) return [];
-  const { tolerates } = computeVerdict(after);
+  const { tolerates } = computeTolerance(after);
   const numbers = toleranceKinds.map((kind) => [kind, tolerates[kind]?.tolerated ?? null]);
   return [
     {

@@ -1,4 +1,4 @@
-import { computeVerdict } from '../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../verdict/analysis/compute-tolerance.ts';
 import type { ToleranceKind, Verdict } from '../verdict/analysis/verdict.ts';
 import { applyCommand } from '../design/commands/apply.ts';
 import { domainOfKind, indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
@@ -21,11 +21,11 @@ export function unevenlyAssignedKinds(
     failureDomainKinds.flatMap((kind) => {
       const [before, after] = [countPlacedHosts(a, kind), countPlacedHosts(b, kind)];
       if (before.unplaced === after.unplaced) return [];
-      const survived = before.unplaced === 0 && computeVerdict(a).tolerates[kind]?.tolerated;
+      const survived = before.unplaced === 0 && computeTolerance(a).tolerates[kind]?.tolerated;
       const isWorse =
         after.unplaced > before.unplaced &&
         (survived || after.placed < before.placed) &&
-        !endsFatalHost(computeVerdict(a), computeVerdict(b));
+        !endsFatalHost(computeTolerance(a), computeTolerance(b));
       return [[kind, isWorse ? 'worse' : 'different'] as const];
     }),
   );

@@ -13,11 +13,11 @@ import {
 } from '../design/model/requirements/survival-goal.ts';
 import { isCloud } from '../design/model/network/environment.ts';
 import type { FailureDomainKind } from '../design/model/topology.ts';
-import { computeVerdict } from '../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../verdict/analysis/compute-tolerance.ts';
 import { toleranceGapScore } from '../verdict/analysis/tolerance-gap-score.ts';
 import { meetsToleranceDemand } from '../verdict/analysis/meets-demand.ts';
 import { configFaultsOf, type Stop } from '../verdict/conditions/stops.ts';
-import { sayVerdict } from '../verdict/statement/say-verdict.ts';
+import { describeSurvival } from '../verdict/statement/describe-survival.ts';
 import { withLikelyAnswers } from '../verdict/statement/likely-answers.ts';
 import type { Diagnostic } from '../verdict/diagnostics/diagnostic.ts';
 import { problemsOf } from '../verdict/diagnostics/run.ts';
@@ -44,7 +44,7 @@ export function repairAimOf(index: TopologyIndex): RepairAim {
   const { checks } = index.topology;
   const stored = survivalGoalOf(checks);
   const likely = withLikelyAnswers(index);
-  if (checks.goal !== undefined && !meetsToleranceDemand(stored, likely, computeVerdict(likely)))
+  if (checks.goal !== undefined && !meetsToleranceDemand(stored, likely, computeTolerance(likely)))
     return { demands: [stored], wantsOddVoters: false, isGoal: true };
   const demands = outermostFirst.flatMap((kind): Demand[] => {
     const zones = Number(mustSurviveLossOf(index, kind));
@@ -65,7 +65,7 @@ export function repairAimOf(index: TopologyIndex): RepairAim {
 function mustSurviveLossOf(index: TopologyIndex, kind: FailureDomainKind): boolean {
   const { groups } = groupByDomain(index, apiComponents(index), kind);
   if (groups.length !== 1 || !isSiteKind(kind)) return groups.length > 0;
-  const { fatal, likely } = sayVerdict(index);
+  const { fatal, likely } = describeSurvival(index);
   // Count empty zones as available if the design fails, because its repair places new hosts there.
   const getsMore = likely !== 'survives' && domainsOfKind(index, kind).length > 1;
   const hasMore = kind === 'zone' && (getsMore || isCloud(index.topology.cluster.environment));
@@ -77,7 +77,7 @@ function mustSurviveLossOf(index: TopologyIndex, kind: FailureDomainKind): boole
  * questions get their likely answers. All numbers are 0 if the aim is met.
  */
 export function shortfallOf(index: TopologyIndex, aim: RepairAim): readonly number[] {
-  const { likely: state, fatal, losesRequests } = sayVerdict(index);
+  const { likely: state, fatal, losesRequests } = describeSurvival(index);
   const likely = withLikelyAnswers(index);
   const voters = index.topology.etcdClusters.map((cluster) => votersOf(index, cluster).length);
   return [
@@ -111,13 +111,13 @@ export function obstaclesOf(index: TopologyIndex): readonly Diagnostic[] {
 
 /** The number of open questions on which the verdict depends. */
 export function decisiveQuestionCount(index: TopologyIndex): number {
-  const { state, facts } = sayVerdict(index);
+  const { state, facts } = describeSurvival(index);
   return state === 'depends' ? facts.length : 0;
 }
 
 /** The configuration fault because of which the API is down, or does not survive a loss. */
 export function faultBehindLoss(index: TopologyIndex): Pick<Stop, 'rule'> | undefined {
-  const { fault, likely } = sayVerdict(index);
+  const { fault, likely } = describeSurvival(index);
   return likely === 'survives' ? undefined : fault;
 }
 

@@ -83,7 +83,7 @@ export function outcomeOfLosses(index: TopologyIndex, losses: readonly Loss[]): 
   const colour = (['red', 'amber'] as const).find((each) => colours.includes(each)) ?? 'green';
   const text =
     colour === 'green'
-      ? describeSurvival(likely, losses)
+      ? describeSurvivedEvent(likely, losses)
       : describeFailure(index, losses, colours, colour);
   // “Stops in some cases” stays true if more cases stop.
   const promises = colour !== 'red' || text.text === texts.named;
@@ -98,7 +98,7 @@ export function outcomeOfLosses(index: TopologyIndex, losses: readonly Loss[]): 
 }
 
 /** With a proxy on each node, the clients outside the cluster may know only one master. */
-function describeSurvival(index: TopologyIndex, losses: readonly Loss[]): Message {
+function describeSurvivedEvent(index: TopologyIndex, losses: readonly Loss[]): Message {
   const master = masterOfOutsideClients(index);
   const losesClients =
     master && losses.some((loss) => !evaluatorOf(index).stateAfter(loss).up.includes(master.id));

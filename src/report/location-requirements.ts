@@ -8,7 +8,7 @@ import type { FailureDomain, LocationKind } from '../design/model/topology.ts';
 import { joinWithAnd } from '../design/model/wording/join-list.ts';
 import { failureDomainKindNames } from '../design/model/wording/kind-names.ts';
 import { pictureName } from '../picture/drawn/names.ts';
-import { computeVerdict } from '../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../verdict/analysis/compute-tolerance.ts';
 import { elementsOfKind } from '../verdict/analysis/elements.ts';
 import { failureModelOf } from '../verdict/analysis/structure/failure-model.ts';
 import { withLikelyAnswers } from '../verdict/statement/likely-answers.ts';
@@ -62,7 +62,7 @@ export function locationRequirements(index: TopologyIndex, team: keyof Independe
     const text = asked[team];
     if (!text || names[0] === undefined) return [];
     if (names.length === 1) {
-      const isSurvived = computeVerdict(withLikelyAnswers(index)).tolerates[kind]?.tolerated;
+      const isSurvived = computeTolerance(withLikelyAnswers(index)).tolerates[kind]?.tolerated;
       const isFirstTeam = team === 'machines' || asked.machines === undefined;
       return isSurvived && isFirstTeam
         ? message(texts.alone, { name: names[0], kind: failureDomainKindNames[kind] })

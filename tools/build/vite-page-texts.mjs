@@ -11,7 +11,7 @@ const LATER = new Map([
   ['app/main.tsx', ['features/canvas/canvas.tsx', 'features/canvas/view/template-tiles.tsx']],
 ]);
 /** A worker makes the verdict, but the page translates it. */
-const VERDICT = ['statement/say-verdict.ts', 'unknown/network-needs.ts'].map((file) =>
+const VERDICT = ['statement/describe-survival.ts', 'unknown/network-needs.ts'].map((file) =>
   path.resolve(SOURCES, '../verdict', file),
 );
 const WORDS_OF_VERDICT = /verdict.(?:statement|unknown|analysis.(?:counted|describe-))|join-list/;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeSurvival } from '../../verdict/analysis/describe-demand.ts';
+import { describeDemandedSurvival } from '../../verdict/analysis/describe-demand.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage, type Message } from '../../design/model/message.ts';
@@ -218,7 +218,7 @@ describe('the answer to', () => {
     const choices = chooseDesigns(goal);
     const answers = choices.map(
       (choice) =>
-        `${layoutText(choice.layout)}: ${inEnglish(describeSurvival(choice.survives, goal.kind))}, ${inEnglish(describeDowntime(choice))}`,
+        `${layoutText(choice.layout)}: ${inEnglish(describeDemandedSurvival(choice.survives, goal.kind))}, ${inEnglish(describeDowntime(choice))}`,
     );
     expect(answers).toEqual(designs);
     const impossible = choices.length === 0 ? explainImpossibleGoal(goal) : undefined;

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../verdict/analysis/compute-tolerance.ts';
 import { elementsOfKind, elementsAffectingApi } from '../../verdict/analysis/elements.ts';
 import { ScenarioEvaluator } from '../../verdict/analysis/evaluate.ts';
 import { failureModelOf } from '../../verdict/analysis/structure/failure-model.ts';
@@ -51,7 +51,7 @@ const goalWithZones = (zones: number): Goal => ({
  */
 function exactSurvivalOf(layout: GoalLayout): Survival {
   const index = indexTopology(buildGoalDesign(goalWithZones(layout.masters.length), layout));
-  const { host, zone } = computeVerdict(index).tolerates;
+  const { host, zone } = computeTolerance(index).tolerates;
   const plan = failureModelOf(index);
   const judge = new ScenarioEvaluator(plan, elementsAffectingApi(plan));
   const survives = (failed: readonly string[]): boolean =>

@@ -7,7 +7,7 @@ import { downtimeOfTopology } from './choose.ts';
 import { usualGoal, type Goal } from './goal.ts';
 import { hostTotal, type GoalFront, type HostCounts } from './layout.ts';
 import { survivingLayouts } from './survivors.ts';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../verdict/analysis/compute-tolerance.ts';
 
 /**
  * The templates whose layout the goal search can also produce. It tries external etcd only for many
@@ -26,7 +26,7 @@ it.each(cases)('no design beats %s at its own demand', (id, front, masters, node
   const template = templateById(id)!.build();
   const index = indexTopology(template);
   const { environment } = template.cluster;
-  const { tolerates, withoutZone } = computeVerdict(index);
+  const { tolerates, withoutZone } = computeTolerance(index);
   const survive = {
     hosts: tolerates.host!.tolerated,
     zones: tolerates.zone!.tolerated,

@@ -6,7 +6,7 @@ import {
   distributionDesign,
   type DistributionShape,
 } from '../../testing/designs/distribution-designs.ts';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../verdict/analysis/compute-tolerance.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 import { readinessOf } from '../draft/readiness.ts';
@@ -276,7 +276,7 @@ it.each([
   expect(runDiagnostics(index).map(({ rule }) => rule)).not.toContain('security/cert-short');
   // An API server of RKE2 keeps running when its local etcd member fails, and a TCP check keeps it
   // in the pool.
-  const { host, component } = computeVerdict(index).tolerates;
+  const { host, component } = computeTolerance(index).tolerates;
   expect([host?.tolerated, component?.tolerated]).toEqual([1, toleratedPrograms]);
 });
 

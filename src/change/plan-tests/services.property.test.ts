@@ -13,7 +13,7 @@ import {
   withPlacedServices,
 } from '../../testing/generators/arbitrary-services.ts';
 import { stackedDesign } from '../../testing/plans/planned.ts';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../verdict/analysis/compute-tolerance.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 import { planChange } from '../make-plan.ts';
@@ -28,7 +28,7 @@ function judgementOf(design: Topology): unknown {
   const { diagnostics, conditional, unknown } = checkDesign(index);
   return {
     verdict: judge(index),
-    counted: Object.values(computeVerdict(index).tolerates).map((each) => each?.elements),
+    counted: Object.values(computeTolerance(index).tolerates).map((each) => each?.elements),
     // A fix can differ, because it must respect the addresses and locations of all hosts.
     problems: [...diagnostics, ...conditional].map((problem) => ({
       ...problem,

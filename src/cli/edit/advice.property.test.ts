@@ -17,7 +17,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import { bestRepair } from '../../advice/advise.ts';
 import { loadBalancingChoices } from '../../advice/front-choices.ts';
 import { recommendedChanges } from '../../advice/next-changes.ts';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../verdict/analysis/compute-tolerance.ts';
 import { availabilityOf } from '../../verdict/analysis/exact/availability.ts';
 import { toleranceKinds } from '../../verdict/analysis/verdict.ts';
 import { changeDesign } from './change-design.ts';
@@ -113,7 +113,7 @@ it('keeps the promise of each change, names its cost, and trades nothing', async
         const address = clientAddressOf(before);
         expect(cost).toContain(address === clientAddressOf(after) ? '' : address);
         const [was, is] = [before, after].map(
-          (each) => computeVerdict(withLikelyAnswers(each)).tolerates,
+          (each) => computeTolerance(withLikelyAnswers(each)).tolerates,
         );
         for (const kind of toleranceKinds)
           expect(is![kind]?.tolerated ?? Infinity).toBeGreaterThanOrEqual(
@@ -164,7 +164,7 @@ it('adds hosts for a goal only if the result reaches it', async () => {
     fc.property(inZones, fc.constantFrom('zone+host', 'zone'), (design, survive) => {
       const after = indexTopology(changeDesign(design, { survive, apply: ['goal'] }, voice));
       const goal = survivalGoalOf(after.topology.checks);
-      const isMet = meetsToleranceDemand(goal, after, computeVerdict(after));
+      const isMet = meetsToleranceDemand(goal, after, computeTolerance(after));
       const hasGrown = after.hosts.size > design.hosts.length;
       if (hasGrown) grown(design);
       if (!isMet) missed(design);

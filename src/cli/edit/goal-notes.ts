@@ -3,7 +3,7 @@ import { hostsLackingLocation } from '../../design/graph/unplaced.ts';
 import { survivalGoalOf } from '../../design/model/requirements/survival-goal.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { bestRepair } from '../../advice/advise.ts';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../verdict/analysis/compute-tolerance.ts';
 import { describeDemand } from '../../verdict/analysis/describe-demand.ts';
 import { meetsToleranceDemand } from '../../verdict/analysis/meets-demand.ts';
 import { explainImpossibleGoal } from '../../advice/goal/explain-impossible-goal.ts';
@@ -39,7 +39,7 @@ export function goalOutcomeOf(index: TopologyIndex): GoalOutcome {
   const demand = survivalGoalOf(index.topology.checks);
   const likely = withLikelyAnswers(index);
   const isMet =
-    apiLikelyWorks(judge(index)) && meetsToleranceDemand(demand, likely, computeVerdict(likely));
+    apiLikelyWorks(judge(index)) && meetsToleranceDemand(demand, likely, computeTolerance(likely));
   const goal = describeDemand(demand);
   return { missed: isMet ? undefined : goal, note: describeGoalState(index, goal, isMet) };
 }

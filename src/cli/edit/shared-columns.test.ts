@@ -8,7 +8,7 @@ import { parseHostList } from '../../import/configs/tools/read-list.ts';
 import { planListPaste } from '../../import/open/pasted-list.ts';
 import { designFromPastedHosts, parsePastedTable } from '../../testing/edits/pasted-rows.ts';
 import { judge } from '../../verdict/judge/judge.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { describeSurvival } from '../../verdict/statement/describe-survival.ts';
 import type { CliEnvironment } from '../command.ts';
 import { workInEmptyFolder } from '../testing/run-here.ts';
 import { changeDesignInFile } from './edit-file.ts';
@@ -29,7 +29,8 @@ async function designOf(text: string, ...apply: string[]): Promise<Topology> {
 const colourOf = (design: Topology) => judge(indexTopology(design)).colour;
 const namesOf = (design: Topology, ids: readonly (string | undefined)[]) =>
   ids.map((id) => design.failureDomains.find((each) => each.id === id)?.name);
-const fatalNames = (design: Topology) => namesOf(design, sayVerdict(indexTopology(design)).fatal);
+const fatalNames = (design: Topology) =>
+  namesOf(design, describeSurvival(indexTopology(design)).fatal);
 const storageOf = (design: Topology) =>
   namesOf(
     design,

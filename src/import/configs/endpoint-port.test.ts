@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imports/imported.ts';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../verdict/analysis/compute-tolerance.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 
 /** Three masters, each with keepalived and with HAProxy on port 8443. */
@@ -30,7 +30,7 @@ it.each(['10.0.0.100', '10.0.0.100:6443'])(
   async (endpoint) => {
     const { alarms, topology } = await importColocatedProxies(endpoint);
     expect(alarms).toContain('control-plane/endpoint-port');
-    const { intact, single } = computeVerdict(indexTopology(topology));
+    const { intact, single } = computeTolerance(indexTopology(topology));
     expect(intact.api).toBe('available');
     const masters = topology.components.filter(({ kind }) => kind === 'control-plane');
     const fatal = single.filter(({ state }) => state.api === 'unavailable').map(({ id }) => id);

@@ -6,7 +6,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import { countCases } from '../../testing/generators/count-cases.ts';
 import { haproxyFile, importFiles } from '../../testing/imports/imported.ts';
 import { shownResource, shownState } from '../../testing/imports/terraform-state.ts';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../verdict/analysis/compute-tolerance.ts';
 import { recommendedChanges } from '../../advice/next-changes.ts';
 import { etcdPlacementOffers } from '../../design/commands/offers/families/etcd-placement.ts';
 import { applyEachOffer } from '../../testing/edits/offered.ts';
@@ -142,7 +142,9 @@ describe('a table', () => {
   ])('counts or asks about the %s “%s”', async (head, state, tolerated, asked) => {
     const rows = linePerMaster((n) => `m${n},10.0.0.1${n},master,${n === 3 ? state : 'up'}`);
     const read = await importHostTable(`${rows}vip,10.0.0.100,VIP,\n`, `,${head}`);
-    expect(computeVerdict(indexTopology(read.topology)).tolerates.host?.tolerated).toBe(tolerated);
+    expect(computeTolerance(indexTopology(read.topology)).tolerates.host?.tolerated).toBe(
+      tolerated,
+    );
     expect(read.leftOut).toEqual(asked);
   });
 
@@ -194,7 +196,7 @@ describe('advice', () => {
     const { topology } = await importFiles({
       'members.txt': `NODE  ID  HOSTNAME  PEER URLS\n${linePerMaster((n) => `m2  a${n}  m${n}  https://10.0.0.1${n}:2380  ${n === 1}`)}`,
     });
-    expect(computeVerdict(indexTopology(topology)).intact.api).not.toBe('unavailable');
+    expect(computeTolerance(indexTopology(topology)).intact.api).not.toBe('unavailable');
     expect(adviceOf(topology)).toEqual([]);
   });
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { textsInFolder, importFiles } from '../../testing/imports/imported.ts';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../verdict/analysis/compute-tolerance.ts';
 import { describeState, describeTolerances } from '../../verdict/analysis/describe.ts';
 import { fullVerdictText } from '../../verdict/statement/statement.ts';
 import { judge } from '../../verdict/judge/judge.ts';
@@ -179,7 +179,7 @@ it.each([
   ['rke2-stopped', 'srv1 keeps api-vip without a working API server'],
 ])('says why one stopped program takes the API of %s down', async (name, reason) => {
   const index = indexTopology((await importFixture(name)).topology);
-  const verdict = computeVerdict(index);
+  const verdict = computeTolerance(index);
   const state = verdict.tolerates.component?.consequence;
   expect(state && renderMessage(describeState(index, state), 'en')).toContain(reason);
   const [{ weakest } = {}] = describeTolerances(index, verdict);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../verdict/analysis/compute-tolerance.ts';
 import { applyCommand } from '../../design/commands/apply.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { topology } from '../../testing/topology-builder.ts';
@@ -105,7 +105,7 @@ describe('the best location', () => {
     expect(masters).toEqual(zoneIds.map((id, at) => [`master-${at + 1}`, id]));
     expect(design.hosts).toHaveLength(5 + 6);
     expect(design.hosts.every(({ failureDomain }) => failureDomain !== undefined)).toBe(true);
-    const { host, zone: ofZones } = computeVerdict(indexTopology(design)).tolerates;
+    const { host, zone: ofZones } = computeTolerance(indexTopology(design)).tolerates;
     expect([host?.tolerated, ofZones?.tolerated]).toEqual([1, 1]);
   });
 });

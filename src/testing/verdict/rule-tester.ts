@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../verdict/analysis/compute-tolerance.ts';
 import { toleranceKinds } from '../../verdict/analysis/verdict.ts';
 import { ruleContext } from '../../verdict/diagnostics/context.ts';
 import {
@@ -160,7 +160,7 @@ function changedInfrastructureFacts(before: Topology, after: Topology): string[]
  * longer exported.
  */
 function regressionsOf(before: TopologyIndex, after: TopologyIndex): string[] {
-  const [old, now] = [computeVerdict(before), computeVerdict(after)];
+  const [old, now] = [computeTolerance(before), computeTolerance(after)];
   const states = ['unavailable', 'partial', 'degraded', 'available'];
   const absentFiles = ({ topology }: TopologyIndex): string[] =>
     buildBundle(topology, { language: 'en' }).absent.map(({ path }) => path);

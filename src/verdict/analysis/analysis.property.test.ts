@@ -12,7 +12,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { findIntegrityIssues } from '../../design/model/parsing/integrity.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { conditions } from '../conditions/stops.ts';
-import { computeVerdict } from './compute-verdict.ts';
+import { computeTolerance } from './compute-tolerance.ts';
 import { evaluateScenario } from './evaluate.ts';
 import { controlPlaneProcesses } from './structure/units.ts';
 import type { ClusterState, Scenario } from './verdict.ts';
@@ -229,11 +229,11 @@ describe('locations that are disconnected from each other', () => {
 const survives = (topology: Topology, failed: readonly string[]): boolean =>
   ['available', 'degraded'].includes(naiveClusterState(topology, new Set(failed)).api);
 
-describe('computeVerdict against brute force', () => {
+describe('computeTolerance against brute force', () => {
   it('finds the first of the smallest sets that take the API down', async () => {
     await fc.assert(
       fc.property(anyDesign, (topology) => {
-        const verdict = computeVerdict(indexTopology(topology));
+        const verdict = computeTolerance(indexTopology(topology));
         const voters = topology.etcdClusters.flatMap(({ members }) =>
           members.flatMap(({ component, learner }) => (learner ? [] : [component])),
         );
@@ -263,7 +263,7 @@ describe('computeVerdict against brute force', () => {
   it('counts racks, zones and regions by what fails with them', async () => {
     await fc.assert(
       fc.property(anyDesign, (topology) => {
-        const verdict = computeVerdict(indexTopology(topology));
+        const verdict = computeTolerance(indexTopology(topology));
         for (const kind of ['rack', 'zone', 'region'] as const) {
           const tolerance = verdict.tolerates[kind];
           const ids = topology.failureDomains.flatMap((domain) =>
@@ -284,7 +284,7 @@ describe('computeVerdict against brute force', () => {
     await fc.assert(
       fc.property(anyDesign, (topology) => {
         const index = indexTopology(topology);
-        for (const { id, state } of computeVerdict(index).single) {
+        for (const { id, state } of computeTolerance(index).single) {
           reached(topology);
           const [simulated] = evaluateScenario(index, { failed: [id] });
           const { up: _, ...rest } = state;
@@ -318,10 +318,10 @@ describe('every design', () => {
         const named = (value: string): string =>
           value.replace(/^[^:]+/, (id) => back.get(id) ?? id);
         const verdict: unknown = JSON.parse(
-          JSON.stringify(computeVerdict(indexTopology(renamed))),
+          JSON.stringify(computeTolerance(indexTopology(renamed))),
           (_, value: unknown) => (typeof value === 'string' ? named(value) : value),
         );
-        expect(verdict).toEqual(computeVerdict(indexTopology(topology)));
+        expect(verdict).toEqual(computeTolerance(indexTopology(topology)));
       }),
     );
   });

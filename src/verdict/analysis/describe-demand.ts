@@ -26,7 +26,7 @@ const choiceTexts = localizedTexts({
   hostToo: '{what}, and a host while a {zone} is down',
 });
 
-export function describeSurvival(
+export function describeDemandedSurvival(
   survival: Survival,
   kind: FailureDomainKind,
   words: Omit<typeof choiceTexts, 'hostToo'> = texts,
@@ -50,13 +50,13 @@ export function describeSurvival(
  * survives a host while a zone is down”
  */
 export function describeDemand({ survive, kind }: Demand): Message {
-  const what = describeSurvival(survive, kind);
+  const what = describeDemandedSurvival(survive, kind);
   return survive.hostToo ? joinMessagesWith(texts.both, [what, describeHostPlusZone(kind)]) : what;
 }
 
 /** A goal as the value of “Must survive”: “Any two hosts or one zone”. */
 export function describeGoalChoice({ survive, kind }: Demand): Message {
-  const what = describeSurvival(survive, kind, choiceTexts);
+  const what = describeDemandedSurvival(survive, kind, choiceTexts);
   const zone = domainKindNoun(kind);
   return survive.hostToo ? message(choiceTexts.hostToo, { what, zone }) : what;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { computeVerdict } from './compute-verdict.ts';
+import { computeTolerance } from './compute-tolerance.ts';
 import { describeState, describeTolerances } from './describe.ts';
 import { evaluateScenario } from './evaluate.ts';
 
@@ -15,7 +15,7 @@ function stateSentences(builder: TopologyBuilder, ...failed: string[]): { en: st
 function weakestPoints(builder: TopologyBuilder): Record<string, string | null> {
   const index = indexTopology(builder.build());
   return Object.fromEntries(
-    describeTolerances(index, computeVerdict(index)).map((part) => [
+    describeTolerances(index, computeTolerance(index)).map((part) => [
       `${part.kind} ${part.tolerated}/${part.elements}`,
       part.weakest && renderMessage(part.weakest, 'en'),
     ]),

@@ -3,7 +3,7 @@ import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { computeVerdict } from './compute-verdict.ts';
+import { computeTolerance } from './compute-tolerance.ts';
 import { explainScenario } from './scenario/explain-scenario.ts';
 
 type Change = (design: Topology) => void;
@@ -234,7 +234,7 @@ describe.each([
 ])('the verdict counts %s', (_, cases) => {
   it.each(cases)('%s', (_name, builder, expected) => {
     const index = indexTopology(builder.build());
-    const verdict = computeVerdict(index);
+    const verdict = computeTolerance(index);
     expect(printedVerdict(index)).toMatch(expected);
     expect(explainScenario(index, { failed: [] }).api).toBe(verdict.intact.api);
   });

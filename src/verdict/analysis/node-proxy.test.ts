@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
-import { computeVerdict } from './compute-verdict.ts';
+import { computeTolerance } from './compute-tolerance.ts';
 import { explainScenario } from './scenario/explain-scenario.ts';
 import { failureHeadlineOf } from './scenario/tell-failure.ts';
 import { simulateScene } from './scenario/simulate-scene.ts';
@@ -29,7 +29,7 @@ function explainFailure(design: TopologyBuilder, ...failed: string[]) {
 
 describe('a proxy on each node', () => {
   it('survives any host and any zone without a load balancer', () => {
-    const { tolerates } = computeVerdict(indexTopology(withNodeProxies().build()));
+    const { tolerates } = computeTolerance(indexTopology(withNodeProxies().build()));
     expect([tolerates.host?.tolerated, tolerates.zone?.tolerated]).toEqual([1, 1]);
   });
 

@@ -9,7 +9,7 @@ import { withStorageAndLines } from '../../testing/generators/arbitrary-sharing.
 import { naiveClusterState, naiveStateForClient } from '../../testing/verdict/naive/evaluator.ts';
 import { naiveHostsWithoutDisks, naiveReaches } from '../../testing/verdict/naive/routes.ts';
 import { configFaultsOf } from '../conditions/stops.ts';
-import { computeVerdict } from './compute-verdict.ts';
+import { computeTolerance } from './compute-tolerance.ts';
 import { evaluateScenario } from './evaluate.ts';
 import { unavailabilityByDiagram } from './exact/availability.ts';
 import { failureEventsOf } from './exact/events.ts';
@@ -34,7 +34,7 @@ it('agrees with the naive evaluator on single losses and on the probability of a
   await fc.assert(
     fc.property(designs, (topology) => {
       const index = indexTopology(topology);
-      const { single, tolerates } = computeVerdict(index);
+      const { single, tolerates } = computeTolerance(index);
       expect(single.map(({ state }) => state.api)).toEqual(
         single.map(({ id }) => naiveClusterState(topology, new Set([id])).api),
       );

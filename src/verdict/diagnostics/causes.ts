@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { waiverOf } from '../../design/model/requirements/waivers.ts';
-import { computeVerdict } from '../analysis/compute-verdict.ts';
+import { computeTolerance } from '../analysis/compute-tolerance.ts';
 import type { ClusterState } from '../analysis/verdict.ts';
 import { severities, type Diagnostic } from './diagnostic.ts';
 import { ruleById } from './registry.ts';
@@ -44,7 +44,7 @@ export function causesOfLostRequests(
   index: TopologyIndex,
   diagnostics: readonly Diagnostic[],
 ): Diagnostic[] {
-  const { intact, single } = computeVerdict(index);
+  const { intact, single } = computeTolerance(index);
   const states = [intact, ...single.map(({ state }) => state)].filter(({ losing }) => losing);
   return diagnostics.filter((each) =>
     states.some((state) => explainsLoss(index, each, 'partial', state)),

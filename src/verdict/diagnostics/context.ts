@@ -1,4 +1,4 @@
-import { computeVerdict } from '../analysis/compute-verdict.ts';
+import { computeTolerance } from '../analysis/compute-tolerance.ts';
 import { withoutConfigFaults } from '../conditions/stops.ts';
 import { indexWithoutAssumptions } from '../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
@@ -21,7 +21,7 @@ export function ruleContext(index: TopologyIndex, options: DiagnosticOptions = {
   return {
     index: indexWithoutAssumptions(index),
     design: index,
-    verdict: () => computeVerdict(whole),
+    verdict: () => computeTolerance(whole),
     today: options.today,
     mustSurvive: {
       host: survive.hosts > 0 || survive.zones > 0,

@@ -3,7 +3,7 @@ import { importFiles } from '../../testing/imports/imported.ts';
 import { printedVerdict } from '../../testing/verdict/printed-verdict.ts';
 import { inEnglish } from '../../testing/verdict/tell-scenario.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
-import { computeVerdict } from '../analysis/compute-verdict.ts';
+import { computeTolerance } from '../analysis/compute-tolerance.ts';
 import { usualKubernetesVersion } from '../../design/model/releases/installers.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -266,7 +266,7 @@ describe('a wide prefix length of a VIP', () => {
     expect(yes.sentence).toBeUndefined();
 
     const no = answerFirstQuestion(design, 'Routed');
-    expect(computeVerdict(indexTopology(no.after)).tolerates.zone?.tolerated).toBe(0);
+    expect(computeTolerance(indexTopology(no.after)).tolerates.zone?.tolerated).toBe(0);
     expect(no.rules).toContain('lb/vip-subnet');
     expect(no.sentence).toBeUndefined();
   });

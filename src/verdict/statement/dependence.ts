@@ -1,4 +1,4 @@
-import { computeVerdict } from '../analysis/compute-verdict.ts';
+import { computeTolerance } from '../analysis/compute-tolerance.ts';
 import { toleranceKinds, type Verdict } from '../analysis/verdict.ts';
 import { configFaultsOf, withoutConfigFaults } from '../conditions/stops.ts';
 import { bestCase, unknownLayerFacts } from '../unknown/best-case.ts';
@@ -120,7 +120,7 @@ export function withBestAnswers(
 /** Returns a string that is equal for two designs if they have the same failure tolerances. */
 export function survivalKey(index: TopologyIndex): string {
   if (lacksMastersOrEtcd(index)) return 'sketch';
-  const { intact, tolerates, single } = computeVerdict(index);
+  const { intact, tolerates, single } = computeTolerance(index);
   const tolerated = toleranceKinds.map((kind) =>
     kind === 'component'
       ? single.some(({ id, state }) => index.components.has(id) && state.api === 'unavailable')

@@ -6,7 +6,7 @@ import { hasDevices } from '../../design/model/schema/endpoint-traits.ts';
 import { sharedDevicePlaces } from '../conditions/external-balancers.ts';
 import { groupBy } from '../../design/model/utils/group-by.ts';
 import { memoizeWeak } from '../../design/model/utils/memoize.ts';
-import { computeVerdict, toleranceAmong } from '../analysis/compute-verdict.ts';
+import { computeTolerance, toleranceAmong } from '../analysis/compute-tolerance.ts';
 import { mostPromised } from '../analysis/decisive-locations.ts';
 import { elementsOfKind, elementsAffectingApi } from '../analysis/elements.ts';
 import { ScenarioEvaluator } from '../analysis/evaluate.ts';
@@ -18,7 +18,7 @@ import type { Verdict } from '../analysis/verdict.ts';
  * never fails with a zone, which is better than any real placement.
  */
 export const verdictIfPlacedApart = memoizeWeak((index: TopologyIndex): Verdict => {
-  const verdict = computeVerdict(index);
+  const verdict = computeTolerance(index);
   const unplaced = unplacedHosts(index);
   if (unplaced.length === 0) return withDevicesApart(index, verdict);
   const plan = failureModelOf(index);

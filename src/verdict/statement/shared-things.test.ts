@@ -7,11 +7,11 @@ import { twoRoomsAndOffice } from '../../testing/designs/two-rooms.ts';
 import { unknownLinks } from '../unknown/links-question.ts';
 import { questionOf } from '../unknown/questions.ts';
 import { placementUnknowns } from './place-facts.ts';
-import { sayVerdict } from './say-verdict.ts';
+import { describeSurvival } from './describe-survival.ts';
 
 const openFacts = (design: Topology) =>
   placementUnknowns(indexTopology(design)).map(({ fact }) => fact);
-const fatalLosses = (design: Topology) => sayVerdict(indexTopology(design)).fatal;
+const fatalLosses = (design: Topology) => describeSurvival(indexTopology(design)).fatal;
 
 /** Answers the first open question with each of `keys` in turn. */
 const answered = (design: Topology, ...keys: string[]): Topology =>

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../../verdict/analysis/compute-tolerance.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { inLanguage, languages } from '../message.ts';
 import { parseTopology } from '../parsing/parse-topology.ts';
@@ -47,7 +47,7 @@ describe('templates', () => {
   it('lead with designs that survive the loss of any host', () => {
     const weak = templates
       .filter(({ teaches }) => teaches === undefined)
-      .map(({ build }) => computeVerdict(indexTopology(build())).tolerates.host?.tolerated === 0);
+      .map(({ build }) => computeTolerance(indexTopology(build())).tolerates.host?.tolerated === 0);
     expect(weak.filter(Boolean)).not.toHaveLength(0);
     expect(weak).toEqual(weak.toSorted());
   });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../../verdict/analysis/compute-tolerance.ts';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
@@ -51,7 +51,8 @@ function withAnswer(
   return result.topology;
 }
 
-const intactApiStateOf = (topology: Topology) => computeVerdict(indexTopology(topology)).intact.api;
+const intactApiStateOf = (topology: Topology) =>
+  computeTolerance(indexTopology(topology)).intact.api;
 
 it.each([6443, 8443])('asks for the port of the load balancer, and %i settles it', async (port) => {
   const { topology, disagreements } = await importDesign({

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { inEnglish } from '../../../testing/verdict/tell-scenario.ts';
-import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../../verdict/analysis/compute-tolerance.ts';
 import { explainScenario } from '../../../verdict/analysis/scenario/explain-scenario.ts';
 import { applyFix } from '../../../verdict/diagnostics/fix.ts';
 import { renderDiagnostic } from '../../../verdict/diagnostics/render.ts';
@@ -193,7 +193,7 @@ it.each<[string, Files, string]>([
   const [yes] = (fact && questionOf(index, fact)?.answers) ?? [];
   const after = yes && applyFix(index.topology, yes);
   const answered = indexTopology(after ?? index.topology);
-  expect(computeVerdict(answered).tolerates.host?.tolerated).toBe(1);
+  expect(computeTolerance(answered).tolerates.host?.tolerated).toBe(1);
   expect(judge(answered).likely).toBe('survives');
 });
 

@@ -9,7 +9,7 @@ import {
   distributionDesign,
 } from '../../../testing/designs/distribution-designs.ts';
 import { importFiles } from '../../../testing/imports/imported.ts';
-import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../../verdict/analysis/compute-tolerance.ts';
 
 /**
  * Summarises what must survive an export and import.
@@ -19,7 +19,7 @@ import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
 function roundTripSummary(design: Topology, hasName: boolean) {
   const index = indexTopology(design);
   const { hosts, endpoint } = buildSite(index);
-  const { intact, tolerates } = computeVerdict(index);
+  const { intact, tolerates } = computeTolerance(index);
   const areServersNodes =
     design.cluster.installer !== 'k0s' ||
     hosts.every(({ controlPlane, worker }) => controlPlane ?? !worker);

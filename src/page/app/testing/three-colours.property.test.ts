@@ -13,7 +13,7 @@ import { simulateSlide } from '../../../picture/slides/simulate-slide.ts';
 import { arbitrarySoundDesign } from '../../../testing/generators/arbitrary-design.ts';
 import { countCases } from '../../../testing/generators/count-cases.ts';
 import { topology } from '../../../testing/topology-builder.ts';
-import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../../verdict/analysis/compute-tolerance.ts';
 import { availabilityOf } from '../../../verdict/analysis/exact/availability.ts';
 import { describeLikelyDowntime } from '../../../verdict/judge/verdict-text.ts';
 import { assessDesign } from '../../platform/jobs/assess.ts';
@@ -57,7 +57,7 @@ it('shows each loss in one colour everywhere, and the worst of them in the verdi
       fc.pre(said.state === 'survives' || said.state === 'fails');
       // An error makes a design amber that loses nothing.
       fc.pre(said.state === 'fails' || said.losesRequests || said.cause === undefined);
-      const colours = computeVerdict(index).single.flatMap(({ id, state }) => {
+      const colours = computeTolerance(index).single.flatMap(({ id, state }) => {
         const slide = simulateSlide(index, { id, steps: [{ action: 'fail', targets: [id] }] });
         const caption = captionOf(index, { language, played: slide });
         const { colour } = simulateSingleFailure(index, id);

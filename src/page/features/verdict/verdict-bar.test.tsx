@@ -2,7 +2,7 @@
 import { act } from 'react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { runToEnd } from '../../../design/model/utils/run-to-end.ts';
-import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
+import { computeTolerance } from '../../../verdict/analysis/compute-tolerance.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Fix } from '../../../verdict/diagnostics/diagnostic.ts';
 import { message } from '../../../design/model/message.ts';
@@ -59,7 +59,7 @@ function renderBar(design: Topology) {
   };
   const assess = (judged: Topology): void =>
     act(() => {
-      const verdict = computeVerdict(indexTopology(judged));
+      const verdict = computeTolerance(indexTopology(judged));
       workspace.session.getState().set({
         assessment: {
           revision: 0,

@@ -1,4 +1,4 @@
-import { sayVerdict } from '../../../statement/say-verdict.ts';
+import { describeSurvival } from '../../../statement/describe-survival.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -16,7 +16,7 @@ export const rule = ruleOnDesign({
   remedy: 'Connect the API endpoint to the masters, and put both where they can reach each other.',
   references: [references.kubeadmHa, references.model],
   wrong: (_, { design }) => {
-    const { likely, sentence } = sayVerdict(design);
+    const { likely, sentence } = describeSurvival(design);
     return likely === 'down' && { data: { verdict: sentence } };
   },
   fix: null,

@@ -1,5 +1,5 @@
 import { survivalGoalOf } from '../../../../design/model/requirements/survival-goal.ts';
-import { sayVerdict } from '../../../statement/say-verdict.ts';
+import { describeSurvival } from '../../../statement/describe-survival.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -16,7 +16,7 @@ export const rule = ruleOnDesign({
   references: [references.model],
   wrong: (_, { design, verdict }) => {
     const { hosts, zones } = survivalGoalOf(design.topology.checks).survive;
-    if (hosts + zones > 0 || sayVerdict(design).state !== 'survives') return false;
+    if (hosts + zones > 0 || describeSurvival(design).state !== 'survives') return false;
     return (verdict().tolerates.host?.tolerated ?? 0) > 0;
   },
   fix: {

@@ -41,7 +41,7 @@ const texts = localizedTexts({
  * What a design survives, in words. It sees no problems, so outputs print `judge` instead. It is
  * about the topology, so a missing address does not change it.
  */
-export const sayVerdict = memoizeWeak((index: TopologyIndex): SaidSurvival => {
+export const describeSurvival = memoizeWeak((index: TopologyIndex): SaidSurvival => {
   const layer = missingLayer(index);
   const incomplete = incompleteImportHeadline(index.topology.checks.leftOut);
   if (layer !== undefined)

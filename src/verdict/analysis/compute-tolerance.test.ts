@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { topologySchema, type VipEndpoint } from '../../design/model/topology.ts';
-import { computeVerdict } from './compute-verdict.ts';
+import { computeTolerance } from './compute-tolerance.ts';
 import { evaluateScenario } from './evaluate.ts';
 import type { Verdict } from './verdict.ts';
 
 const verdictOf = (builder: TopologyBuilder): Verdict =>
-  computeVerdict(indexTopology(builder.build()));
+  computeTolerance(indexTopology(builder.build()));
 
 function toleratedByKind({ tolerates }: Verdict): Record<string, number | null> {
   return Object.fromEntries(
@@ -259,7 +259,7 @@ describe('invalid designs', () => {
       hosts: [{ id: 'h', name: 'h', failureDomain: 'd0' }],
       components: [{ kind: 'control-plane', id: 'm', host: 'h', name: 'm' }],
     });
-    expect(computeVerdict(indexTopology(document)).intact.api).toBe('unavailable');
+    expect(computeTolerance(indexTopology(document)).intact.api).toBe('unavailable');
   });
 
   it('missing references, duplicate ids and repeated members do no harm', () => {
@@ -296,7 +296,7 @@ describe('invalid designs', () => {
         { kind: 'stores-in', id: 'l', from: 'm', to: 'c' },
       ],
     });
-    const verdict = computeVerdict(indexTopology(document));
+    const verdict = computeTolerance(indexTopology(document));
     expect(verdict.intact.etcd.map(({ voters }) => voters)).toEqual([0]);
     expect(verdict.single.map(({ id }) => id)).toContain('same');
   });

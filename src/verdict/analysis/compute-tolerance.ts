@@ -20,7 +20,7 @@ const singleWork = 4_000_000;
  * because its size grows with their square. The `up` lists of a verdict omit elements that do not
  * affect the API: workers, and hosts with nothing else on them.
  */
-export const computeVerdict = memoizeWeak((index: TopologyIndex): Verdict => {
+export const computeTolerance = memoizeWeak((index: TopologyIndex): Verdict => {
   const plan = failureModelOf(index);
   const judge = new ScenarioEvaluator(plan, elementsAffectingApi(plan));
   const tolerates = tolerancesOf(judge);

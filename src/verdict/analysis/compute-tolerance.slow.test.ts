@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { topologySchema } from '../../design/model/topology.ts';
-import { computeVerdict } from './compute-verdict.ts';
+import { computeTolerance } from './compute-tolerance.ts';
 
 it('a search among thousands of members ends at the budget', () => {
   const many = Array.from({ length: 2_000 }, (_, i) => i);
@@ -25,7 +25,7 @@ it('a search among thousands of members ends at the budget', () => {
     endpoints: [{ kind: 'kube-vip', id: 'vip', name: 'vip', members: many.map((i) => `m${i}`) }],
     links: many.map((i) => ({ kind: 'stores-in', id: `l${i}`, from: `m${i}`, to: 'etcd' })),
   });
-  const verdict = computeVerdict(indexTopology(document));
+  const verdict = computeTolerance(indexTopology(document));
   expect(verdict.tolerates.host).toMatchObject({ exhaustive: false, elements: 2_000 });
   expect(verdict.single.length).toBeLessThan(2_000);
 });
