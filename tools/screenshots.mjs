@@ -66,7 +66,7 @@ const WALKS = [
     await enter(page, /Interface of lb-1|lb-1.*网卡/, 'ens192');
     await enter(page, label('DNS name of the API'), 'k8s.corp.example');
     await enter(page, label('etcd backup target'), 's3://backup/prod');
-    await click(page, label('Keep the suggestions'));
+    await click(page, label('Accept suggestions'));
     await press(page, 'show-problems');
     await click(page, label('Yes to both'));
     await press(page, 'show-files');
@@ -82,7 +82,7 @@ const WALKS = [
     await picture('mermaid');
     await press(page, 'toggle-simulation');
     await click(page, /^fra$/);
-    await page.getByText(label('The API keeps working')).first().waitFor();
+    await page.getByText(label('The API stays up')).first().waitFor();
     await picture('what-if');
   },
   async function twoSites(page, picture) {

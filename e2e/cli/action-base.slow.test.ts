@@ -57,10 +57,10 @@ describe('quorate check --base', () => {
     expect(status).toBe(1);
     expect(out).toMatch(/^# Compared with main \(\w{7}\)\n\n\| Design \| Before \| After/);
     expect(out.split('\n')[4]).toMatch(
-      /prod.*Survives any one host or zone.*Fails if zone-a.*\*\*Worse/,
+      /prod.*Survives the loss of any one host or zone.*Fails if zone-a.*\*\*Worse/,
     );
     expect(out).toMatch(/## Changes\n.*master-3.*## New problems\n.*`etcd\/two-zones`/s);
-    expect(out).toContain('- Survives zones: any 1 of 3 → 0 of ');
+    expect(out).toContain('- Zone failures tolerated: any 1 of 3 → 0 of ');
     expect(out.match(/^# Design review.*/gm)).toEqual([`# Design review: ${prod}`]);
     expect((await check('origin')).out).toMatch(/Worse\n +Before: Survives.*\n +After: Fails/);
     expect((await quorate(['check', prod, '--base', 'main', '--fail-on', 'none'])).status).toBe(0);
@@ -78,7 +78,7 @@ describe('quorate check --base', () => {
     write(prod, 'prod');
     expect(await states('origin')).toEqual({ prod: 'changed', lab: 'unchanged' });
     expect((await check(prod, '--format', 'markdown')).out).toMatch(
-      /\| Better \|[^]*## What is better\n[^]*- zone-a is lost: Stops → Keeps working/,
+      /\| Better \|[^]*## What improved\n[^]*- zone-a is lost: Stops → API stays up/,
     );
   });
 
@@ -173,7 +173,7 @@ describe('quorate check --base', () => {
   });
 
   it.each([
-    [['--base='], 'No base was named'],
+    [['--base='], 'No base revision was specified'],
     [['--base', 'none'], 'none is not in this checkout'],
     [['--base', 'none', '--fetch'], 'none could not be fetched'],
   ])('says that %j gives no base, and checks as without it', async (args, reason) => {
@@ -189,8 +189,8 @@ describe('quorate check --base', () => {
 
   it.each([
     [['--fail-on-worse'], 'only with --base'],
-    [['--base=--all'], 'name a branch'],
-    [['--base', 'main:topic', '--fetch'], 'name a branch'],
+    [['--base=--all'], 'specify a branch'],
+    [['--base', 'main:topic', '--fetch'], 'specify a branch'],
   ])('refuses %j', async (args, said) => {
     expect(await quorate(['check', 'origin', ...args])).toMatchObject({
       status: 2,

@@ -35,7 +35,7 @@ const routed = three.map((n) => ({
   address: `10.${n}.0.21`,
 }));
 const links = 'line:zone-3:yes';
-const survives = /^(?:Now: |The verdict stays: )?Survives any one host or zone\./m;
+const survives = /^(?:Now: |Verdict unchanged: )?Survives the loss of any one host or zone\./m;
 
 it('“We have three sites with a subnet each, and two load balancers”', async () => {
   const balancers = [1, 2].map((n) => ({
@@ -123,7 +123,7 @@ it('“Move etcd to its own hosts”', async () => {
     { name: `master-${at + 1}`, roles: ['master'] },
   ]);
   const answer = await design('etcd.json', { from, hosts });
-  expect(answer).toMatch(/Now: Survives any one host or zone\. Needs one VLAN/);
+  expect(answer).toMatch(/Now: Survives the loss of any one host or zone\. Needs one VLAN/);
   expect(answer).toContain('Placement: Stacked → External');
   expect(answer).toContain('No errors or warnings');
 });
@@ -145,7 +145,9 @@ it('“Give me Mermaid for the README and the firewall table, and waive the audi
 it('“We use round-robin DNS. Two sites are in Europe, and each master is in rack r1”', async () => {
   const file = 'regions.json';
   const dns = 'endpoint kind=dns address=api.corp.example';
-  expect(await design(file, { hosts: routed, do: [dns] })).toMatch(/Loses requests if etcd on cp1/);
+  expect(await design(file, { hosts: routed, do: [dns] })).toMatch(
+    /Some requests fail if etcd on cp1/,
+  );
   const checked = await design(file, { do: ['endpoint kind=dns healthChecks=true ttl=30'] });
   expect(checked).toMatch(/Time to live.*30/);
   const hosts = (rack: (n: number) => string) =>
@@ -153,7 +155,7 @@ it('“We use round-robin DNS. Two sites are in Europe, and each master is in ra
   expect(await agent.call('design', { file, hosts: hosts(() => 'r1') })).toEqual({
     isError: true,
     text: expect.stringContaining(
-      'r1 is in dc1, not in dc2. A location cannot be in both. Give each',
+      'r1 is in dc1, not in dc2, and a location cannot be in both. Give each',
     ),
   });
   await design(file, { hosts: hosts((n) => `dc${n}-r1`) });
@@ -167,7 +169,7 @@ it('“Drop the load balancers, and use a proxy on each node”', async () => {
     from,
     do: ['endpoint kind=node-proxy address=api.corp.example'],
   });
-  expect(answer).toContain('Now: Survives any one host or zone for the nodes');
+  expect(answer).toContain('Now: Survives the loss of any one host or zone for the nodes');
   for (const name of ['lb-1', 'lb-2', 'api-vip']) expect(answer).toContain(`${name} – Removed`);
 });
 
@@ -205,7 +207,7 @@ it('“Use our network and our registry, and draw a dark slide in which zone-a i
 
 it('“We leave zone-c”', async () => {
   expect(await design('kept.json', { from, remove: ['zone-c'] })).toContain(
-    'Ask the user: In which zone is master-3?',
+    'Ask the user: Which zone is master-3 in?',
   );
   const answer = await design('left.json', { from, do: ['remove-all in=zone-c'] });
   expect(answer).toMatch(/^Now: Fails if /m);

@@ -18,7 +18,7 @@ it('answers a demand with designs, and writes the recommended one', async () => 
   expect(status).toBe(0);
   expect(out).toMatch(/^Three hosts are enough\n/);
   expect(out).toMatch(
-    / Survives any one host or zone\n {2}Needs one VLAN .*\n {2}About 2 minutes down a year\n/,
+    / Survives the loss of any one host or zone\n {2}Needs one VLAN .*\n {2}About 2 minutes of downtime a year\n/,
   );
   expect(out).toContain('  zone-a: master-1\n');
   expect(err).toBe('Wrote prod.topology.json\n');
@@ -98,18 +98,18 @@ it('uses hosts that exist, and says which are not needed', async () => {
 });
 
 it.each([
-  [['--survive', 'everything'], '--survive everything: use for example host, 2hosts'],
+  [['--survive', 'everything'], '--survive everything: use a value such as “host”, “2hosts'],
   [['--survive', 'zone,rack'], 'choose either zone or rack'],
   [['--survive', '0hosts'], '--survive 0hosts'],
   [['--zones', '0'], 'use 1 to 7 zones'],
   [['--zones', '99999999999'], 'use 1 to 7 zones'],
   [['--zones', 'a,a'], 'a is there twice'],
-  [['--zones', 'a,,b'], 'use a number, or names'],
+  [['--zones', 'a,,b'], 'use a number, or zone names'],
   [['--max-hosts', '-1'], '--max-hosts'],
   [['--max-hosts', '2.5'], 'use a number from 1 to 15'],
   [['--max-minutes', 'ten'], 'use a number from 0'],
   [['--environment', 'moon'], 'choose on-premises, aws'],
-  [['--all'], 'Choose their name with -o'],
+  [['--all'], 'Specify their base name with -o'],
 ])('refuses %j', async (options, message) => {
   const { status, out, err } = await quorate(['design', ...options]);
   expect([status, out]).toEqual([2, '']);

@@ -104,7 +104,7 @@ it('“What ‘survives’ means” accepts a loss, and answers a question', asy
 
 it('“Draw and repair a cluster” repairs a pasted list', () => {
   save('shop.csv', blocksOf('designer', 'csv'));
-  expect(followed('designer')).toContain('“next”: Move cp-2 to esx-3. Verdict afterwards:');
+  expect(followed('designer')).toContain('“next”: Move cp-2 to esx-3. New verdict:');
 });
 
 it('“Install with kubeadm, and back up” installs five nodes, and adds a sixth', () => {

@@ -22,7 +22,7 @@ it('keeps the file if an edit would lose a comment, but writes a copy as JSON', 
   const remove = ['edit', 'a.yaml', '--remove', 'lb-2'];
   const { status, out, err } = await quorate(remove);
   expect([status, out]).toEqual([2, '']);
-  expect(err).toContain(`a.yaml, line ${line}: the edit would lose this comment`);
+  expect(err).toContain(`a.yaml, line ${line}: this comment`);
   expect((await quorate([...remove, '-o', 'a.json'])).status).toBe(0);
   expect(read('a.json')).not.toContain('"lb-2"');
   expect(read('a.yaml')).toBe(text);

@@ -81,7 +81,7 @@ it('does eight everyday tasks in ten calls, with at most 8,000 characters of ans
     vip: '10.0.0.10',
     set: { 'cluster.endpoint': 'api.prod.example.com' },
   });
-  expect(designed).toContain('Survives any one host or zone');
+  expect(designed).toContain('Survives the loss of any one host or zone');
   expect(designed).toMatch(/apply “subnet:vip-1:yes”: Same VLAN\./);
   expect((await quorate(['check', `work/${file}`])).status).toBe(0);
 
@@ -98,7 +98,7 @@ it('does eight everyday tasks in ten calls, with at most 8,000 characters of ans
   expect(await call('design', { file: one, hosts })).toMatch(/^To fill in: .*Address of master-2/m);
   const addresses = more.map((name, at) => ({ name, address: `10.0.0.2${at + 2}` }));
   expect(await call('design', { file: one, hosts: addresses, vip: '10.0.0.10' })).toMatch(
-    /Before: Fails if master-1 is lost.*\nNow: Survives any one host\./,
+    /Before: Fails if master-1 is lost.*\nNow: Survives the loss of any one host\./,
   );
   // Clients follow the name of the API endpoint, so it must leave the first master, too.
   await quorate(['export', `work/${one}`, '-o', 'one', '--install-scripts']);
@@ -173,10 +173,14 @@ describe('files', () => {
         ['export', { file: from, to: 'any.mmd' }],
         ['design', { file: `from-${at}.json`, from }],
       ] as const) {
-        expect((await agent.call(name, input)).text).toContain('Survives any one host or zone');
+        expect((await agent.call(name, input)).text).toContain(
+          'Survives the loss of any one host or zone',
+        );
       }
     }
-    expect((await agent.call('review', { path: 'folder' })).text).toContain('no config files');
+    expect((await agent.call('review', { path: 'folder' })).text).toContain(
+      'did not read any config files',
+    );
   });
 
   it.each([
@@ -197,7 +201,7 @@ describe('files', () => {
     expect(read('only/README.md')).toBe(read('same/README.md'));
     const options = { 'config-files': true };
     const refused = await agent.call('export', { file: 'a.json', to: 'a.svg', options });
-    expect(refused).toMatchObject({ isError: true, text: expect.stringContaining('a folder') });
+    expect(refused).toMatchObject({ isError: true, text: expect.stringContaining('a directory') });
   });
 
   it.each(formatNames)('writes the format %s of render', async (format) => {
@@ -227,7 +231,7 @@ describe('files', () => {
     writeFileSync(path.join(work, 'package.json'), '{"name":"mine"}');
     expect(await agent.call('export', { file: 'a.json', to: 'logo.svg' })).toEqual({
       isError: true,
-      text: 'Nothing was written, because files of the user are in the way: logo.svg. Choose another name.',
+      text: 'Nothing was written, as it would overwrite the user’s files: logo.svg. Choose another name.',
     });
     const changed = await agent.call('design', { file: 'package.json', vip: '10.0.0.9' });
     expect(changed.isError).toBe(true);
@@ -236,7 +240,7 @@ describe('files', () => {
 
   it.skipIf(process.platform === 'win32')('does not wait for a pipe or its own input', async () => {
     spawnSync('mkfifo', [path.join(work, 'pipe')]);
-    expect((await agent.call('review', { path: 'pipe' })).text).toContain('not an ordinary file');
+    expect((await agent.call('review', { path: 'pipe' })).text).toContain('not a regular file');
     expect((await agent.call('review', { path: '-' })).text).toContain('no such file');
   });
 

@@ -104,6 +104,8 @@ it('open without a file takes no other port, which would have other designs', as
   expect(await quorate(['open'])).toEqual({
     status: 2,
     out: '',
-    err: expect.stringContaining(`Port ${usualPort} is in use by a program that does not answer`),
+    err: expect.stringContaining(
+      `Port ${usualPort} is in use by a process that does not appear to be`,
+    ),
   });
 });

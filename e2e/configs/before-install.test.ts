@@ -79,7 +79,7 @@ sh ${unpacked.folder}/checks/hosts.sh
         'master-2: port 2379 is in use',
       ],
     });
-    expect(stderr).toContain('The login as root fails on master-3.');
+    expect(stderr).toContain('Cannot log in as root on master-3.');
   });
 
   it('name a wrong address and cgroup v1, but not the SELinux policy that containerd brings', async () => {

@@ -80,7 +80,7 @@ describeWith(['namespaces', 'haproxy', 'keepalived', 'nft'], 'a plan', () => {
 
   it('checks a new load balancer before it asks for an edit, and changes nothing', async () => {
     const [step] = planWithTexts(...third).steps('add-load-balancer');
-    expect(step?.run).toMatch(/--check-unused[^]*Bring it in line/);
+    expect(step?.run).toMatch(/--check-unused[^]*Update it yourself to match/);
     const unused = { [haproxy]: 'global\n daemon\n' };
     const { results } = await onHost(third, 'lb-3', unused, 'attempt $steps --check-unused');
     expect(results).toEqual(['0 untouched']);

@@ -35,7 +35,7 @@ export async function drawAndExport(
     await expect(designer.view.or(designer.inspector.root)).toHaveCount(0);
   }
   await press(buttonNamed(page, etcd));
-  await expect(verdict.sentence).toHaveText('Survives any one host');
+  await expect(verdict.sentence).toHaveText('Survives the loss of any one host');
   await expect(canvas.shape('vip', 'api-vip')).toBeAttached();
   await expect(verdict.counts).toHaveText('Problems');
 
@@ -50,7 +50,7 @@ export async function drawAndExport(
   await press(page.locator('[data-action=show-files]'));
   await expect(designer.files.state).toContainText('A draft');
   const download = page.waitForEvent('download');
-  await press(buttonNamed(page, 'Download as a draft'));
+  await press(buttonNamed(page, 'Download draft'));
   const zip = await download;
   const title = etcd === 'On the masters' ? 'Three-masters' : 'Three-masters-with-external-etcd';
   expect(zip.suggestedFilename()).toBe(`${title}-configs-draft.zip`);

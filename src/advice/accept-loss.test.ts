@@ -145,7 +145,7 @@ it('names the zone of an accepted storage, which is fatal too', () => {
     for (const host of hosts) host.storage = 'san';
   });
   const { sentence } = survivalWithSettledLosses(accept(indexTopology(design.build())));
-  expect(inEnglish(sentence)).toContain('but not san or zone-a (accepted)');
+  expect(inEnglish(sentence)).toContain('but fails if san or zone-a is lost (risk accepted)');
 });
 
 it('has no note about a loss once the TCP check of RKE2 is waived', () => {

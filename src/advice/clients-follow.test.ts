@@ -86,5 +86,5 @@ it('names an API endpoint that still points to the first master', () => {
   grown.endpoints.unshift({ kind: 'direct', id: 'old', name: 'k8s-api' });
   grown.links.push({ kind: 'forwards', id: 'old-1', from: 'old', to: 'master-1', mode: 'active' });
   const index = indexTopology(grown);
-  expect(printedVerdict(index)).toBe('Fails if master-1 is lost: clients know only k8s-api.');
+  expect(printedVerdict(index)).toBe('Fails if master-1 is lost: clients connect only to k8s-api.');
 });

@@ -32,8 +32,8 @@ function lossTexts(after: Topology): string[] {
 it('names the change that is fatal, and calls the others harmless', () => {
   const theirs = runCommands(mine, move('host-m3', 'zone-b'), setAddress('host-lb2', '10.0.0.77'));
   expect(effectTexts(theirs)).toEqual([
-    '! With this change alone: Fails if zone-b is lost: only 1 of 3 etcd members is left.',
-    'The failure tolerance stays the same.',
+    '! With this change alone: Fails if zone-b is lost: etcd loses quorum (1 of 3 members left).',
+    'Failure tolerance stays the same.',
   ]);
   expect(compareVerdicts(mine, theirs)).toMatchObject({
     before: { state: 'survives' },

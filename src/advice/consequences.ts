@@ -15,12 +15,12 @@ import { ruleOfNewError } from './never-traded.ts';
 import { endsFatalHost } from './shared-locations.ts';
 
 const texts = localizedTexts({
-  sameTolerance: 'The failure tolerance stays the same.',
+  sameTolerance: 'Failure tolerance stays the same.',
   alone: 'With this change alone: {one}.',
   together:
-    '{one}. Alone, this change does not alter the verdict, but together with others it does.',
-  aloneError: 'With this change alone, there is a new error: {title}.',
-  togetherError: 'Together with other changes, this one causes a new error: {title}.',
+    '{one}. This change does not affect the verdict on its own, but it does in combination with others.',
+  aloneError: 'On its own, this change causes a new error: {title}.',
+  togetherError: 'In combination with others, this change causes a new error: {title}.',
   newError: 'New error: {title}',
   anyHost: 'Any one host',
 });

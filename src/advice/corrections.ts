@@ -25,7 +25,7 @@ import {
 } from '../design/commands/layers/etcd-placement.ts';
 import { faultBehindLoss } from './shortfall.ts';
 
-const texts = localizedTexts({ etcd: 'Give each master etcd', links: 'Add the missing links' });
+const texts = localizedTexts({ etcd: 'Run etcd on every master', links: 'Add the missing links' });
 
 /** The rules about arrays. They have no fix, because only a search finds the disks that must move. */
 const storageRules = ['failure-domain/storage-elsewhere', 'failure-domain/shared-storage'];

@@ -5,7 +5,7 @@ import { topology } from '../testing/topology-builder.ts';
 import { describeCost } from './cost.ts';
 
 it.each([
-  [{}, 'master-1 keeps its address, so its subnet must extend to the new failure domain'],
+  [{}, 'master-1 keeps its address, so its subnet must be stretched to the new failure domain'],
   [{ addresses: ['10.9.0.1'] }, 'master-1 needs a new address'],
 ])('says what a move to another zone means for the address: %j', (patch, clause) => {
   const before = topology().zones(3).stacked(3).kubeVip('10.0.0.100').build();

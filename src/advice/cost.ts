@@ -33,13 +33,13 @@ const texts = localizedTexts({
   replaces: 'Replaces {names}',
   moves: 'Moves {names}',
   subnet:
-    '{names} {count|keeps its address, so its subnet|keep their addresses, so their subnets} must extend to the new failure domain',
+    '{names} {count|keeps its address, so its subnet|keep their addresses, so their subnets} must be stretched to the new failure domain',
   links: 'Assumes that {site} has independent links to {names}',
   keeps: 'Keeps {address}',
-  keepsName: 'Keeps {address}, whose DNS record must change',
-  changes: 'Clients stop using {address}, so certificates and kubeconfigs must change',
-  mayChange: 'If clients use {address} now, certificates and kubeconfigs must change',
-  renumbers: '{names} {count|needs a new address|need new addresses}',
+  keepsName: 'Keeps {address}, but its DNS record must be updated',
+  changes: 'Clients stop using {address}, so certificates and kubeconfigs must be updated',
+  mayChange: 'If clients currently use {address}, certificates and kubeconfigs must be updated',
+  renumbers: '{names} {count|needs a new IP address|need new IP addresses}',
 });
 
 /** The cost of a change. The lists hold names of hosts or failure domains. */

@@ -6,7 +6,7 @@ import { isRunningCluster } from '../design/model/provenance/running-cluster.ts'
 import { configFaultsOf } from '../verdict/conditions/stops.ts';
 
 const texts = localizedTexts({
-  faults: 'First solve the problems that the import found on {hosts}.',
+  faults: 'First resolve the problems that the import found on {hosts}.',
   learner: 'First find out why the etcd member “{name}” is still a learner.',
 });
 

@@ -71,15 +71,15 @@ describe('the repair', () => {
 describe('the cause', () => {
   it.each([
     [array, 'master-2 and lb-2 have their disks on san in a', 'failure-domain/storage-elsewhere'],
-    [uplink, 'the only uplink of office ends in a', 'etcd/only-line'],
+    [uplink, 'the only uplink from office goes through a', 'etcd/only-line'],
     [
       { ...array, ...uplink },
-      'master-2 and lb-2 have their disks on san in a, and the only uplink of office ends in a',
+      'master-2 and lb-2 have their disks on san in a, and the only uplink from office goes through a',
       'failure-domain/storage-elsewhere',
     ],
     [
       { through: { office: 'a' }, arrays: { san: ['office', 'lb-2'] } },
-      'the only uplink of office ends in a',
+      'the only uplink from office goes through a',
       'etcd/only-line',
     ],
   ] as const)('is named by the verdict and by a problem with a fix: %j', (given, why, rule) => {

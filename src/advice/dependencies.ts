@@ -18,7 +18,7 @@ const texts = localizedTexts({
   links: 'Give {names} independent links to the other zones',
   disks: 'Move {names} from {storage} to local disks',
   toLocal: '{names} {count|uses|use} local disks instead of {was}',
-  toArray: '{names} {count|uses|use} the storage {is} instead of {was}',
+  toArray: '{names} {count|uses|use} the {is} storage instead of {was}',
 });
 
 /** A zone with only one uplink, or a host of the API with its disks on an array. */

@@ -30,13 +30,13 @@ export interface DescribedRow {
 
 const texts = localizedTexts({
   change: '{trend} ({difference})',
-  api: 'API without a failure',
+  api: 'API when nothing has failed',
   hosts: 'Hosts',
   noneDrawn: 'none drawn',
   tolerated: 'any {tolerated} of {elements}',
   notOne: '0 of {elements}',
   notTheOnly: '0 of 1',
-  atLeast: 'at least any {tolerated} of {elements}',
+  atLeast: 'at least {tolerated} of {elements}',
   unknown: 'unknown',
   number: '{number}',
 });
@@ -49,15 +49,15 @@ const apiTexts: Readonly<Record<ApiState, Localized>> = {
 };
 
 const toleranceTexts: Readonly<Record<ToleranceKind, Localized>> = {
-  component: { en: 'Survives components' },
-  host: { en: 'Survives hosts' },
-  hypervisor: { en: 'Survives hypervisors' },
-  rack: { en: 'Survives racks' },
-  power: { en: 'Survives power domains' },
-  switch: { en: 'Survives switches' },
-  storage: { en: 'Survives storage arrays' },
-  zone: { en: 'Survives zones' },
-  region: { en: 'Survives regions' },
+  component: { en: 'Component failures tolerated' },
+  host: { en: 'Host failures tolerated' },
+  hypervisor: { en: 'Hypervisor failures tolerated' },
+  rack: { en: 'Rack failures tolerated' },
+  power: { en: 'Power domain failures tolerated' },
+  switch: { en: 'Switch failures tolerated' },
+  storage: { en: 'Storage array failures tolerated' },
+  zone: { en: 'Zone failures tolerated' },
+  region: { en: 'Region failures tolerated' },
 };
 
 export const serviceNames: Readonly<Record<ClusterService, Localized>> = {

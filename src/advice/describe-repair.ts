@@ -4,7 +4,7 @@ import { asSentences } from '../verdict/statement/statement.ts';
 import type { LossAcceptance } from './accept-loss.ts';
 import type { Repair } from './advise.ts';
 
-const texts = localizedTexts({ result: 'Verdict afterwards: {verdict}', both: '{one} {next}' });
+const texts = localizedTexts({ result: 'New verdict: {verdict}', both: '{one} {next}' });
 
 type Described = Pick<Repair, 'moves' | 'cost' | 'verdict'>;
 

@@ -35,29 +35,29 @@ const needs: Readonly<Record<FrontKind, Localized>> = {
   onMasters: mastersSubnet,
   kubeVip: mastersSubnet,
   dns: {
-    en: 'Needs a DNS record for each load balancer. Clients wait for a lost one before they try the next',
+    en: 'Needs a DNS record for each load balancer. Clients wait for a failed one to time out before trying the next',
   },
-  dnsChecked: { en: 'Needs a DNS service that removes lost addresses' },
+  dnsChecked: { en: 'Needs a DNS service that withdraws failed addresses' },
   dnsMasters: {
-    en: 'Needs a DNS record for each master. Clients wait for a lost one before they try the next',
+    en: 'Needs a DNS record for each master. Clients wait for a failed one to time out before trying the next',
   },
-  nodeProxy: { en: 'Needs no shared address' },
-  cloud: { en: 'You create the load balancer at your provider' },
+  nodeProxy: { en: 'Does not need a shared address' },
+  cloud: { en: 'You create the load balancer with your cloud provider' },
   external: {
-    en: 'Needs an F5 or the like. With BGP, the devices stand for your routers, and Quorate writes no BGP config',
+    en: 'Needs an F5 or similar. With BGP, the devices represent your routers, and Quorate does not generate BGP config',
   },
-  direct: { en: 'Needs no shared address' },
+  direct: { en: 'Does not need a shared address' },
 };
 
 const obstacles: Readonly<Record<VipObstacle, Localized>> = localizedTexts({
-  cloud: 'Ruled out: the design is in a public cloud, where hosts cannot move an address',
-  subnets: 'Ruled out: the hosts that would hold the VIP share no subnet',
+  cloud: 'Ruled out: in a public cloud, a VIP cannot move between hosts',
+  subnets: 'Ruled out: the hosts that would hold the VIP are not on the same subnet',
 });
 
 const texts = localizedTexts({
-  sameHosts: 'No host is added or removed',
-  terraform: 'The bundle has its Terraform files',
-  whichCloud: 'Needs the name of the cloud for its Terraform files',
+  sameHosts: 'No hosts are added or removed',
+  terraform: 'Terraform files are included in the bundle',
+  whichCloud: 'Choose a cloud provider to get Terraform files',
 });
 
 /**

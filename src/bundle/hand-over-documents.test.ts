@@ -26,7 +26,7 @@ test.each(['kubeadm', 'rke2'] as const)('all documents for %s have the same sect
     /## Requirements\n[^]*## Machines\n[^]*## Network\n[^]*## Connections\n[^]*?further hosts\./
       .exec(text)?.[0]
       // Config files are installed by hand, which needs other download servers.
-      .replace(/^.*\| (?:packages and programs|container images) \|\n/gm, ''),
+      .replace(/^.*\| (?:packages and binaries|container images) \|\n/gm, ''),
   );
   expect(page).toContain('| all nodes |');
   expect(page).not.toMatch(/\d+ more/);

@@ -55,7 +55,7 @@ it('answers for the worse case, and names the better one with its condition', as
     assumes: { facts, api: 'degraded', reads: 'current', cause: null },
   });
   expect((await runQuorate(unsure, ...lost)).out).toContain(
-    'Better answer if zone-a and zone-b share a VLAN: The API serves',
+    'Better outcome if zone-a and zone-b share a VLAN: The API serves',
   );
 });
 
@@ -69,7 +69,8 @@ it('compares the worse cases, and names the better one of each design', async ()
       a: { tolerates: { host: 1 }, assumes: null },
       b: { tolerates: { host: 0 }, assumes: { facts, available: true, tolerates: { host: 1 } } },
     });
-    const sentence = 'Survives any one host or zone, if zone-a and zone-b share a VLAN.';
+    const sentence =
+      'Survives the loss of any one host or zone, if zone-a and zone-b share a VLAN.';
     expect((await runQuorate(unsure, 'compare', file)).out).toContain(sentence);
     expect((await runQuorate(unsure, 'compare', file, '--format', 'markdown')).out).toContain(
       sentence,

@@ -181,7 +181,7 @@ it('names each flag that an export or a plan drops, and writes no mask into a co
       rmSync('out', { recursive: true, force: true });
       const secret = withTypedPasswords(design, word);
       const waivers = [
-        { rule: 'security/secret-in-bundle', severity: 'off', reason: 'By hand' } as const,
+        { rule: 'security/secret-in-bundle', severity: 'off', reason: 'Manual install' } as const,
       ];
       writeFileSync(
         'secret.json',

@@ -22,7 +22,7 @@ describe.each([
   ['a zip', 'prod.zip'],
   ['an exported folder', 'prod'],
   ['config files', 'prod/hosts'],
-  ['a list of hosts', 'hosts.csv'],
+  ['a host list', 'hosts.csv'],
   ['a diagram', 'prod/docs/cluster.mmd'],
   ['a template', 'single-master'],
   ['a folder with one design', 'one'],

@@ -29,4 +29,6 @@ export function withExtrasInDescription(
 }
 
 /** The note on the files of a folder that no importer has read. */
-export const skippedFiles = { en: 'Skipped, because these are not known config files: {list}.' };
+export const skippedFiles = {
+  en: 'Skipped, because these are not supported config files: {list}.',
+};

@@ -7,9 +7,9 @@ import { withLeftOut } from './left-out.ts';
 
 const texts = localizedTexts({
   unused:
-    'Quorate did not use the hosts in the {count|table in line|tables in lines} {lines}. To use them, paste them alone, or import with --from table.',
+    'Quorate did not use the hosts in the {count|table at line|tables at lines} {lines}. To use them, paste them separately, or import with --from table.',
   unread:
-    'Quorate did not read the {count|table in line|tables in lines} {lines}, which may list hosts.',
+    'Quorate did not read the {count|table at line|tables at lines} {lines}, which may list hosts.',
 });
 
 /** The numbers of masters and etcd members. A number is 0 if the source does not state it. */

@@ -19,9 +19,9 @@ describe('the comparison as Markdown', () => {
     );
     expect(report).toContain('# old compared with new');
     expect(report).toMatch(
-      /“new” is worse in: Survives zones; API available for reads and writes; .+\./,
+      /“new” is worse in: Zone failures tolerated; API available for reads and writes; .+\./,
     );
-    expect(report).toContain('| Survives zones | any 1 of 3 | 0 of 3 | worse |');
+    expect(report).toContain('| Zone failures tolerated | any 1 of 3 | 0 of 3 | worse |');
     expect(report).toMatch(
       /\| API available for reads and writes \| [\d\\.]+% ≈ .+ \| worse \(\+262 min\/year\) \|/,
     );

@@ -20,7 +20,7 @@ const texts = localizedTexts({
   notCompared: 'Not compared',
   differences: '{count} {count|difference|differences} on the hosts',
   open: 'Not everything was compared.',
-  nothing: 'No host was compared.',
+  nothing: 'No hosts were compared.',
   partly: 'The compared parts match the design, but not everything was compared.',
 });
 

@@ -23,31 +23,32 @@ import { listHostNames } from './host-requirements.ts';
 import { apiRecordOf, isSiteFailoverOpen, siteFailoverRequests } from './network-section.ts';
 
 const texts = localizedTexts({
-  reserve: 'Reserve {address} for the VIP {name}, and keep it out of DHCP.',
-  reserveAny: 'Reserve an address for the VIP {name} in the subnet of {hosts}, outside DHCP.',
-  appliance: 'Set up the load balancer {name} as “Network” describes.',
+  reserve: 'Reserve {address} for the VIP {name}, and exclude it from the DHCP range.',
+  reserveAny:
+    'Reserve an address for the VIP {name} on the same subnet as {hosts}, outside the DHCP range.',
+  appliance: 'Set up the load balancer {name} as described under “Network”.',
   redundant: 'It must survive the loss of any one device.',
-  devices: 'Keep {devices}.',
+  devices: 'Keep the devices in these locations: {devices}.',
   device: { en: '{name} in {location}', as: 'where to keep a device' },
   takeover: 'If a device fails, another must take over within {seconds} s.',
   failover:
-    'The address must fail over to another site if one is lost. The design does not specify how.',
+    'If a site is lost, the address must fail over to another site. The design does not specify how.',
   vlan: 'The address needs {vlan}.',
   cloud: 'Set up the cloud load balancer {name}.',
   cloudIn: 'Set up the cloud load balancer {name} in {zones}.',
-  crossZone: 'It must balance across zones.',
+  crossZone: 'Cross-zone load balancing must be enabled.',
   forward: 'Forward TCP\u00A0{port} to TCP\u00A0{target} on {hosts}, and pass TLS through.',
-  readyz: 'The health check must send HTTPS GET /readyz, and expect status 200.',
+  readyz: 'The health check must send HTTPS GET /readyz and expect status 200.',
   port: 'The health check must test only the TCP port.',
   record: 'Point the DNS name {name} to {addresses}.',
   recordAny: 'Point a DNS name for the API to {addresses}.',
   addressOf: 'the {count|address|addresses} of {names}',
   all: 'Return all addresses in each DNS response, so that clients can try the next one.',
   checked:
-    'Check each address every {interval} s (GSLB), and omit it from DNS responses after {fall} failed checks. If all fail, return all of them.',
+    'Check each address every {interval} s (GSLB), and omit it from DNS responses after {fall} failed checks. If every address fails, return all of them.',
   ttl: 'Set the TTL to {seconds} s.',
   servers:
-    'The DNS servers for this name must run outside the cluster, and survive the loss of any one location.',
+    'The DNS servers for this name must run outside the cluster and survive the loss of any one location.',
 });
 
 /** The requirements of all endpoints, and the DNS record of the API. */

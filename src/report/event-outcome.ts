@@ -23,13 +23,13 @@ import { guessesAffectingScenario } from '../verdict/statement/guesses-affecting
 import { likelyGoodFacts, withLikelyAnswers } from '../verdict/statement/likely-answers.ts';
 
 const texts = localizedTexts({
-  green: 'Keeps working',
-  amber: 'Works in part',
-  red: { en: 'Stops', as: 'outcome' },
-  named: '{outcome} if it is {names}',
-  someRed: 'Stops in some cases',
-  someAmber: 'Sometimes works only in part',
-  nodes: 'Keeps working, but only for the nodes',
+  green: 'API stays up',
+  amber: 'Partial outage',
+  red: { en: 'API goes down', as: 'outcome' },
+  named: '{outcome} in the case of {names}',
+  someRed: 'API goes down in some cases',
+  someAmber: 'Partial outage in some cases',
+  nodes: 'API stays up, but external clients cannot reach it',
 });
 
 /** The elements that fail in one case of an event. */

@@ -18,7 +18,7 @@ it('assumes that a VIP can move between zones only until the user answers', () =
     .build();
   expect(countNotes(open)).toBe(1);
   expect(countNotes(answerFirstQuestion(open, 'Same VLAN').after)).toBe(0);
-  expect(countNotes(answerFirstQuestion(open, 'Routed').after)).toBe(0);
+  expect(countNotes(answerFirstQuestion(open, 'Routed (layer 3)').after)).toBe(0);
 });
 
 it('asks nothing about the VLAN that a template specifies', () => {

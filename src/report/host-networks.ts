@@ -92,7 +92,7 @@ function mergeOverlapping(groups: readonly (readonly Host[])[]): ReadonlySet<Hos
   return unique([...groupOf.values()]);
 }
 
-const assumed = { en: 'Assumes that an address can move between {zones} by ARP.' };
+const assumed = { en: 'Assumes that a VIP can fail over between {zones} via ARP.' };
 
 /** A note for each network in which a VIP is only assumed to move between sites. */
 export function assumedNetworkNotes(index: TopologyIndex): readonly Message[] {

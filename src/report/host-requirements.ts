@@ -16,26 +16,27 @@ import { joinSentences } from './blocks/inline.ts';
 import { exportedHostName, namesAsRanges } from './host-sets.ts';
 
 const texts = localizedTexts({
-  stay: 'Keep every host in the location that “Machines” names for it, also after a restart or a migration.',
-  create: 'Create every host in the location that “Machines” names for it.',
+  stay: 'Keep every host in the location listed for it under “Machines”, even after a restart or migration.',
+  create: 'Create every host in the location listed for it under “Machines”.',
   workers: 'This includes the workers.',
-  moves: 'Only its hypervisor may change, as far as these rules allow.',
+  moves: 'A host may move only to another hypervisor, and only where these rules allow it.',
   ownMachine:
-    '{hosts} must {count|be|each be} a separate machine, which shares no hardware with another host of this cluster.',
-  pinned: 'Keep each of {hosts} on the hypervisor that “Machines” names for it.',
+    '{hosts} must {count|be|each be} a separate machine that does not share hardware with any other host in this cluster.',
+  pinned: 'Keep each of {hosts} on the hypervisor listed for it under “Machines”.',
   apart: 'Keep {hosts} on different hypervisors (anti-affinity rule).',
   apartIf:
     'If {hosts} are virtual machines, keep them on different hypervisors (anti-affinity rule).',
   spread: 'Have the provider keep {hosts} on different hardware (anti-affinity rule).',
   ssd: 'Give {hosts} an SSD for etcd.',
   dedicated: 'Give {hosts} a separate disk for etcd.',
-  storage: 'If “Machines” names a storage for a host, keep its disks there.',
+  storage: 'If “Machines” lists storage for a host, keep the host’s disks on that storage.',
   offStorage: 'Do not put the disks of {hosts} on {names}.',
-  separate: '{names} must be separate storage arrays, which do not fail together.',
-  located: 'The storage {name} must be in {location}, and work without any other location.',
+  separate: '{names} must be separate storage arrays that do not fail together.',
+  located: 'The storage {name} must be in {location} and must not depend on any other location.',
   redundant: 'The storage {name} must survive the loss of any one device.',
   stretched: 'The storage {name} must survive the loss of any one device or location.',
-  ownStorage: 'Keep the disks of {hosts} on different datastores, which share no storage array.',
+  ownStorage:
+    'Keep the disks of {hosts} on different datastores that do not share a storage array.',
 });
 
 export const sharesNoHypervisor = (index: TopologyIndex, host: Host): boolean =>

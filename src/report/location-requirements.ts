@@ -17,18 +17,18 @@ import { namesAsRanges } from './host-sets.ts';
 const texts = localizedTexts({
   regions: 'The regions {names} must not fail together.',
   zones: 'The zones {names} must not fail together. Each needs its own power and cooling.',
-  cloudZones: '{names} must be different availability zones of the provider.',
+  cloudZones: '{names} must be different availability zones at the cloud provider.',
   racks: 'The racks {names} must not fail together. Do not power a host from another rack.',
   hypervisors: 'The hypervisors {names} must be separate physical servers.',
   power:
-    'The power domains {names} must not fail together. Do not feed one from another, or two of them through a single UPS or circuit breaker.',
+    'The power domains {names} must not fail together. Do not feed one from another, and do not run two of them through the same UPS or circuit breaker.',
   regionLinks: { en: 'the regions {names}', as: 'independent uplinks' },
   rackLinks: { en: 'the racks {names}', as: 'independent uplinks' },
   switches: { en: 'the switches {names}', as: 'independent uplinks' },
   uplinks:
-    'Give {locations} independent uplinks, so that the others still reach each other and the API’s clients while one is down. None of them may have its only uplink through another.',
+    'Give {locations} independent uplinks, so that if one of them goes down, the others can still reach each other and the API clients. None of them may have its only uplink through one of the others.',
   alone:
-    'Of this cluster’s hosts, only those that “Machines” lists under {name} may depend on this {kind}.',
+    'In this cluster, only the hosts that “Machines” lists under {name} may depend on this {kind}.',
 });
 
 /** What makes the locations of one kind independent. At least one team is asked. */

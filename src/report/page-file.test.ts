@@ -16,7 +16,7 @@ function printSummaryPage(format: PageFormat, description = ''): string {
 
 it.each(['markdown', 'html', 'asciidoc', 'hugo'] as const)('has the whole page as %s', (format) => {
   expect(printSummaryPage(format)).toMatch(
-    /Survives any one host or zone[^]*What if[^]*Machines[^]*Network[^]*Connections[^]*Open problems[^]*1 May 2026.*example\.org/,
+    /Survives the loss of any one host or zone[^]*What if[^]*Machines[^]*Network[^]*Connections[^]*Open problems[^]*1 May 2026.*example\.org/,
   );
   expect(printSummaryPage(format).includes('data:image/svg+xml;base64,')).toBe(
     format !== 'markdown',

@@ -23,7 +23,7 @@ interface Request {
   readonly write: (index: TopologyIndex) => readonly Inline[];
 }
 
-const firewalls = { en: 'Let firewalls pass the traffic that “Connections” lists.' };
+const firewalls = { en: 'Allow the traffic listed under “Connections” through all firewalls.' };
 
 /** In the order of the document. */
 export const requestsByTopic = {

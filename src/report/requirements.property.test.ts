@@ -129,11 +129,11 @@ it('lists each question of the verdict while it is open, and its requirement onc
 
 /** What a team must read after the best answer. */
 const wordsOfAnswer: Readonly<Partial<Record<UnknownFact['fact'], RegExp>>> = {
-  location: /host in the location that|separate machine/,
+  location: /host in the location listed for it under|separate machine/,
   storage: /storage san-0 must survive/,
   line: /independent links between \S+-a, \S+-b/,
   subnet: /Stretch one layer-2 network .*across \S+-a and \S+-b|by ARP/,
   'balancer-zones': /load balancer cloud in zn-a(,| and) zn-b/,
   'device-zones': /Keep f5-1 in \S+ and f5-2 in /,
-  'site-failover': /announces the address by BGP/,
+  'site-failover': /announces the address via BGP/,
 };

@@ -31,7 +31,7 @@ describe('waiversSection', () => {
     expect(waiversMarkdown('en', ...waivers)).toBe(
       [
         '## Waivers',
-        'The design deviates from these rules on purpose.',
+        'The design deliberately deviates from these rules.',
         [
           '| Rule | Applies to | Severity | Reason |',
           '| --- | --- | --- | --- |',

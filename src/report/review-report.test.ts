@@ -63,7 +63,7 @@ describe('designReviewMarkdown', () => {
       'Notes (3)',
     ]);
     expect(text).toMatch(
-      /#### If “zone-a” is lost, the API stops, .*\n\n- Where: zone-a\n- Why: \S.*\n- What to do: \S.*\n- Rule: `failure-domain\/zone-not-survived`\n/,
+      /#### If “zone-a” is lost, the API goes down, .*\n\n- Where: zone-a\n- Why: \S.*\n- What to do: \S.*\n- Rule: `failure-domain\/zone-not-survived`\n/,
     );
     expect(reviewOf(buildTemplate('stacked-3-zones'))).not.toMatch(/### (Errors|Warnings)/);
   });
@@ -124,7 +124,9 @@ describe('designReviewMarkdown', () => {
     expect(text).toContain('| DHCP ranges | 10.0.0.50-10.0.0.99 | the whole design |');
     expect(text).toContain('| kube-apiserver flags | \\--goaway-chance=0.001 | the whole');
     expect(text).toMatch(/\| Firewall allows \| tcp\/6443, vrrp \| /);
-    expect(text).toMatch(/rules that need it were skipped: Memory; .*Round-trip time/);
+    expect(text).toMatch(
+      /rules were skipped because these values are not set: Memory; .*Round-trip time/,
+    );
   });
 
   it.each(languages)('gives the same bytes for the same topology, in %s', (language) => {

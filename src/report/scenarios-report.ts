@@ -24,14 +24,14 @@ const texts = localizedTexts({
   model:
     'What happens step by step, and how long it takes with the timeouts in this bundle’s configs. This is a model, not a guarantee.',
   modelOfDesign:
-    'What happens step by step, and how long it takes with the timeouts of this design. This is a model, not a guarantee.',
+    'What happens step by step, and how long it takes with this design’s timeouts. This is a model, not a guarantee.',
   noSteps: 'No steps.',
   more: '{count} more {count|step is|steps are} not shown.',
   step: '{number}. {what}',
-  moves: '{endpoint}: from {from} to {to} in {time}. {why}.',
+  moves: '{endpoint}: fails over from {from} to {to} in {time}. {why}.',
   taken: '{endpoint}: {to} takes over in {time}. {why}.',
-  both: '{endpoint}: {to} also takes it in {time}. {why}.',
-  lost: '{endpoint} no longer answers. {why}.',
+  both: '{endpoint}: {to} also claims it in {time}. {why}.',
+  lost: '{endpoint} no longer responds. {why}.',
   interrupted: '{time}: {what}.',
 });
 

@@ -20,7 +20,7 @@ const texts = localizedTexts({
   closed:
     'The zip does not open ports for {name}. If the hosts have a firewall, such as firewalld or ufw, open {ports} on {hosts}.',
   dropped:
-    'The zip’s firewall rules drop {port} on {hosts}, unless it comes from {allowed}. Make sure that {name} connects from there.',
+    'The firewall rules in the zip drop traffic to {port} on {hosts} unless it comes from {allowed}. Make sure that {name} connects from an allowed source.',
   etcdClients: 'a master or an etcd host',
   etcdPeers: 'an etcd host',
   networks: 'a host subnet or the pod network of this design',

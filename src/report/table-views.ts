@@ -48,8 +48,8 @@ const texts = localizedTexts({
   noRequirements: 'The design has no requirements for other teams.',
   noFailures: 'There are no failures to list, because the API does not work in this design.',
   noAddress:
-    'The design has no address for {names}, so the address columns are incomplete. Enter {count|it|them} before you send the table.',
-  noConnections: 'The design has no such connections.',
+    'The design has no address for {names}, so the address columns are incomplete. Enter the missing {count|address|addresses} before you send the table.',
+  noConnections: 'The design has no connections of this kind.',
 });
 
 export interface TableOptions {

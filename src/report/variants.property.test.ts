@@ -38,7 +38,7 @@ function columnOf(design: Topology) {
 
 /** The rows about two failures, and a site that is not drawn, are red in most good designs too. */
 const isAboutOneFailure = ({ name, text }: { name: string; text: string }): boolean =>
-  !/two|then/i.test(name) && !text.startsWith('Stops if all hosts');
+  !/two|then/i.test(name) && !text.startsWith('API goes down if all hosts');
 
 it('never looks better than the verdict, and explains every star', async () => {
   const [countDoubted, countStarred] = [countCases(50), countCases(20)];
@@ -75,7 +75,9 @@ it('says “Keeps working” or “Stops” only if that is true of every case i
         'Two load balancers fail at once': pairs(hostsWith('load-balancer')),
         ...Object.fromEntries(zones.map(({ id, name }) => [`${name} is lost`, [[id]]])),
       };
-      const claims = cells.filter(({ text }) => text === 'Keeps working' || text === 'Stops');
+      const claims = cells.filter(
+        ({ text }) => text === 'API stays up' || text === 'API goes down',
+      );
       const wrong = claims.filter(({ name, colour }) =>
         cases[name]?.some(
           (failed) => colourOfStates(evaluateScenario(index, { failed })) !== colour,

@@ -11,6 +11,6 @@ it.each([
   const builder = topology().domain('hypervisor', 'a').domain('hypervisor', 'b');
   const design = builder.stacked(3, { in: used }).kubeVip('10.0.0.100').build();
   expect(printMarkdown(whatIfTable(indexTopology(design)), 'en')).toContain(
-    `| One hypervisor (${worst}) | Not until it returns: the API stops |`,
+    `| One hypervisor (${worst}) | Not until repaired: the API goes down |`,
   );
 });

@@ -151,7 +151,7 @@ function changesByHand({ design: { site, topology } }: WholeStage): ChangeByHand
       at: last,
       change: `mv ${manifests}/kube-scheduler.yaml /root/ && ${until('! grep -qsx kube-scheduler /proc/[0-9]*/comm')}`,
       undo: `mv /root/kube-scheduler.yaml ${manifests}/ && ${until('grep -qsx kube-scheduler /proc/[0-9]*/comm')}`,
-      said: new RegExp(`^kube-scheduler on ${last.name}: The host does not have it`),
+      said: new RegExp(`^kube-scheduler on ${last.name}: Not found on the host`),
     },
     {
       title: 'one API server has another flag',

@@ -112,8 +112,8 @@ export function balancerOfPage(page: string): string {
   const members = page.matchAll(/^\| `([^`]+)` \| `([^`]+)` \| `tcp\/(\d+)` \|/gm);
   const check = [
     `inter ${value('Interval')}`,
-    `fall ${value('Failed checks until a member is down')}`,
-    `rise ${value('Successful checks until it is up again')}`,
+    `fall ${value('Failed checks to mark a member down')}`,
+    `rise ${value('Successful checks to mark it up again')}`,
     ...(page.includes('| When a member is down |') ? ['on-marked-down shutdown-sessions'] : []),
   ];
   return [

@@ -49,7 +49,7 @@ const plays = {
     { title: 'Replace the first etcd member', run: () => replaceMember(stage) },
   ],
   'no-api': (stage) => [{ title: 'The API does not respond', run: () => stopApi(stage) }],
-  'no-quorum': (stage) => [{ title: 'etcd has lost its quorum', run: () => loseQuorum(stage) }],
+  'no-quorum': (stage) => [{ title: 'etcd has lost quorum', run: () => loseQuorum(stage) }],
   'etcd-full': (stage) => [{ title: 'etcd is full', run: () => fillEtcd(stage) }],
   certificates: (stage) => [{ title: 'Renew the certificates', run: () => renew(stage) }],
   'secrets-key': secretsKeyPlays,
@@ -222,7 +222,7 @@ async function loseQuorum(stage: WholeStage): Promise<void> {
   const values = { lost: lost.map(({ name }) => name).join(' '), through: last.name };
   // The member that is left needs some seconds to notice.
   await sleep(10_000);
-  await typeChapter(stage, 'etcd has lost its quorum', values);
+  await typeChapter(stage, 'etcd has lost quorum', values);
   if (isStacked) for (const at of lost) await replaceMaster(stage, at, last);
 }
 

@@ -12,7 +12,9 @@ test('axe finds no violations in any state of the page', async ({ designer }) =>
   const { page, canvas, analysis, problems, simulation, starters } = designer;
   await expectAccessible(designer, 'empty');
   await designer.press('show-starters');
-  await expect(starters.card('stacked-3-zones')).toContainText('Survives any one host or zone');
+  await expect(starters.card('stacked-3-zones')).toContainText(
+    'Survives the loss of any one host or zone',
+  );
   await expectAccessible(designer, 'starters', dialogs);
   await starters.choose('bad-load-balancers-one-zone');
   await expect(canvas.root.getByRole('treeitem').first()).toBeVisible();

@@ -9,9 +9,9 @@ test('the downtime opens its causes, which lead to the canvas and to â€œWhat ifâ
   const { analysis, canvas, page, simulation } = designer;
   await designer.startFrom('stacked-3-zones');
   await page.locator('[data-action=toggle-simulation]').click();
-  await expect(page.getByTestId(testIds.answer)).toContainText('While a zone is down');
+  await expect(page.getByTestId(testIds.answer)).toContainText('During a zone outage');
   await page.getByTestId(testIds.downtime).click();
-  const downtime = page.getByRole('heading', { name: /down a year/ });
+  const downtime = page.getByRole('heading', { name: /of downtime a year/ });
   await expect(analysis.causes.getByRole('row')).toHaveCount(6);
   const before = await downtime.textContent();
 
@@ -36,7 +36,7 @@ test('the downtime opens its causes, which lead to the canvas and to â€œWhat ifâ
   await page.mouse.move(0, 0);
   await expect(zone).not.toHaveAccessibleName(partOfLabel('canvas:simulation.why.failed'));
   await pair.click();
-  await expect(simulation.headline).toHaveText('The API stops');
+  await expect(simulation.headline).toHaveText('The API goes down');
   await expect(simulation.sentence).toHaveText('zone-a and master-2 are lost.');
 });
 
@@ -47,7 +47,7 @@ test('the change that helps most is shown on the canvas, and is one step', async
   await designer.startFrom('bad-two-zones-2-1');
   const saved = await designer.topology();
   await designer.openPanel('analysis');
-  await expect(analysis.root).toContainText('One failure can stop the API.');
+  await expect(analysis.root).toContainText('A single failure can take the API down.');
   await analysis.apply.hover();
   await expect(canvas.root.locator('div[data-mark=added]').first()).toBeVisible();
   await analysis.apply.click();

@@ -10,7 +10,7 @@ test('a site behind a lost room is unreachable, and the repair adds a second lin
     name: 'rooms.topology.json',
     content: writeDocument(twoRoomsWith({ through: { office: 'a' } })),
   });
-  await expect(verdict.sentence).toContainText('the only uplink of office ends in a');
+  await expect(verdict.sentence).toContainText('the only uplink from office goes through a');
 
   await simulation.begin();
   await simulation.ask('a');

@@ -30,21 +30,21 @@ test('the verdict leads from a list of hosts to a sound design, and to a slide',
   await page.getByRole('checkbox', namedBy('hosts:paste.confirm')).click();
   await page.getByRole('button', namedBy('hosts:paste.apply', { count: 10 })).click();
   await expect(verdict.sentence).toContainText('if the load balancers share a VIP');
-  await answer(/^They do$/);
+  await answer(/^Yes, they do$/);
   await expect(verdict.sentence).toContainText('share a VLAN');
   await answer(/^Yes to both$/);
-  await expect(verdict.sentence).toContainText('share a subnet');
+  await expect(verdict.sentence).toContainText('are on the same subnet');
   await answer('Yes, 10.20.0.0/22');
-  await expect(verdict.sentence).toHaveText('Survives any one host or zone');
+  await expect(verdict.sentence).toHaveText('Survives the loss of any one host or zone');
   for (const zone of ['FRA-1', 'WITNESS']) {
     expect(await canvas.shows(canvas.shape('zone', zone)), zone).toBe(true);
   }
 
   await simulation.begin();
   await simulation.fail(canvas.shape('zone', 'FRA-1'));
-  const sentence = 'FRA-1 is lost: the API keeps working';
+  const sentence = 'FRA-1 is lost: the API stays up';
   await expect(simulation.answer).toContainText('FRA-1 is lost. Requests hang for up to 10 s.');
-  await expect(simulation.times).toContainText('All requests work');
+  await expect(simulation.times).toContainText('All requests succeed');
   await expect(simulation.times).not.toContainText('Assumes');
   await simulation.answer.getByRole('button', namedBy('simulation:present')).click();
   await expect(page.getByRole('dialog').getByRole('img', { name: sentence })).toBeVisible();
@@ -59,7 +59,7 @@ test('a list gives its names and addresses to the hosts of a template', async ({
   await expect(dialog.getByRole('radio', namedBy('hosts:listUse.replace'))).toBeChecked();
   await expect(dialog).toContainText(/will be removed: lb-3, master-4, master-5, .*zone-c/);
   await expect(dialog.getByRole('status', namedBy('hosts:paste.verdict'))).toContainText(
-    'Survives any one host or zone, if',
+    'Survives the loss of any one host or zone, if',
   );
   await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 10 })).click();
   await expect(canvas.shapes('host')).toHaveCount(10);
@@ -103,7 +103,9 @@ test('the pointer on + shows the new host and the new verdict', async ({ unopene
     namedBy('canvas:count.oneMore', { name: 'Masters' }),
   );
   await more.hover();
-  await expect(verdict.sentence).toHaveText(/^With one more master: Survives any two hosts/);
+  await expect(verdict.sentence).toHaveText(
+    /^With one more master: Survives the loss of any two hosts/,
+  );
   await expect(canvas.root.locator('div[data-mark=added]').first()).toBeVisible();
   await expect(designer.undoButton()).toBeDisabled();
   await more.click();

@@ -109,7 +109,9 @@ test('every template shows its picture and verdict before it is opened', async (
     const card = starters.card(id);
     expect(await card.locator('svg rect').count(), id).toBeGreaterThan(0);
   }
-  await expect(starters.card('stacked-3-zones')).toContainText('Survives any one host or zone');
+  await expect(starters.card('stacked-3-zones')).toContainText(
+    'Survives the loss of any one host or zone',
+  );
   const bad = starters.card('bad-two-zones-2-1');
   await expect(bad).toContainText('Fails if zone-a is lost');
   await expect(bad).toContainText(partOfLabel(badTwoZones.teaches!));

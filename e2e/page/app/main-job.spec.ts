@@ -41,10 +41,10 @@ for (const order of orders) {
       const asksFront = /clients reach the API/.test(before);
       await step.click();
       if (asksFront)
-        await designer.page.getByRole('button', { name: /Recommended|Usual choice/ }).click();
+        await designer.page.getByRole('button', { name: /Recommended|Common choice/ }).click();
       await expect(verdict.root).not.toHaveText(before, { useInnerText: true });
     }
-    await expect(verdict.sentence).toHaveText(/^Survives any one host( or zone)?$/);
+    await expect(verdict.sentence).toHaveText(/^Survives the loss of any one host( or zone)?$/);
   });
 }
 
@@ -67,5 +67,5 @@ test('zones after hosts take their share, and leave the hosts that the user plac
   await dropZone();
   await expect(designer.toast('master-3 moved to zone-c.')).toBeVisible();
   await buttonNamed(page, 'Yes to both').click();
-  await expect(verdict.sentence).toHaveText('Survives any one host or zone');
+  await expect(verdict.sentence).toHaveText('Survives the loss of any one host or zone');
 });

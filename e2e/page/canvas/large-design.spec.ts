@@ -64,7 +64,7 @@ test('a stack lists its hosts in Hosts, and fails as a whole', async ({ designer
   await canvas.select(stack);
   await page.keyboard.up('Shift');
   await expect(stack).toHaveAccessibleName(partOfLabel('canvas:stack.down', { count: 139 }));
-  await expect(simulation.headline).toHaveText('The API keeps working');
+  await expect(simulation.headline).toHaveText('The API stays up');
   await stack.press('Enter');
   await expect(stack).not.toHaveAccessibleName(partOfLabel('canvas:stack.down'));
 });

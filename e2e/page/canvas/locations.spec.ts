@@ -19,7 +19,7 @@ test('two load balancers and three masters in three racks take 9 actions', async
   await page.mouse.up();
   await canvas.dropOnHost('rack', 'master-2');
 
-  await expect(verdict.sentence).toHaveText('Survives any one host or rack');
+  await expect(verdict.sentence).toHaveText('Survives the loss of any one host or rack');
   await expect(canvas.shapes('rack')).toHaveCount(3);
   await expect(canvas.shape('host', 'master-2')).toHaveAccessibleName(placedIn('rack', 'rack-3'));
   expect(await canvas.shows(canvas.shape('rack', 'rack-3'))).toBe(true);
@@ -40,7 +40,7 @@ test('k3s with kube-vip on three hypervisors takes 10 actions', async ({ designe
   await page.getByRole('option', { name: 'k3s' }).click();
 
   await expect(files.file('hosts/master-1/etc/rancher/k3s/config.yaml')).toBeVisible();
-  await expect(verdict.sentence).toHaveText('Survives any one host or hypervisor');
+  await expect(verdict.sentence).toHaveText('Survives the loss of any one host or hypervisor');
   const { hosts, failureDomains } = await designer.topology();
   expect(hosts.map((host) => host.failureDomain)).toEqual(failureDomains.map(({ id }) => id));
 });

@@ -40,7 +40,9 @@ test('a colleague’s file shows its changes, and each is accepted or undone', a
     /master-3.*zone-c.*zone-b.*Fails if zone-b is lost/,
     /lb-2.*10\.0\.0\.77.*tolerance stays the same/,
   ]);
-  await expect(changes.line).toContainText(/Survives any one host or zone.*Fails if zone-b/);
+  await expect(changes.line).toContainText(
+    /Survives the loss of any one host or zone.*Fails if zone-b/,
+  );
   await expect(canvas.shape('host', 'lb-2')).toContainText(partOfLabel('canvas:was'));
   await expect(canvas.shape('host', 'master-3')).toHaveCount(2);
   await expectAccessible(designer, 'changes');

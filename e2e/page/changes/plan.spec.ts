@@ -83,7 +83,7 @@ test('a plan starts from a pasted list, and never from the empty page', async ({
   await designer.chooseFromMenu('plan-change');
   await expect(changes.state('before')).toContainText(asPasted.en);
   await expect(changes.root).toContainText('Move lb01 to zone-2');
-  await expect(changes.root).toContainText('values of the target design: Kubernetes version');
+  await expect(changes.root).toContainText('values from the target design: Kubernetes version');
 
   await changes.root.getByText(partOfLabel('changes:version.edit')).click();
   await changes.root.getByRole('button', namedBy('changes:version.delete')).click();

@@ -18,7 +18,7 @@ const word = encodeTopology(topology);
 /** What the design survives. */
 function sentence(language: Language = 'en'): string {
   return {
-    en: 'Survives any one host or zone. Needs one VLAN across zone-a and zone-b, and independent links between zone-a, zone-b and zone-c. While a zone is down, the next failure can stop the API.',
+    en: 'Survives the loss of any one host or zone. Needs one VLAN across zone-a and zone-b, and independent links between zone-a, zone-b and zone-c. During a zone outage, one more failure could take the API down.',
     zh: '能承受任意 1 台主机或 1 个可用区故障。前提：zone-a 和 zone-b 在同一 VLAN，且 zone-a、zone-b 和 zone-c 之间有独立链路。一个可用区故障期间，再有故障就可能使 API 停止服务。',
   }[language];
 }

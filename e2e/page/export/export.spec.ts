@@ -203,7 +203,7 @@ test('More copies a page for Word, with its picture and tables', async ({ unopen
   await expect(designer.toast('Confluence')).toBeVisible();
   const html = await formatted(designer);
   expect(html).toMatch(
-    /Survives any one host or zone[^]*<img[^]*What if[^]*Machines[^]*Network[^]*10250[^]*Open problems/,
+    /Survives the loss of any one host or zone[^]*<img[^]*What if[^]*Machines[^]*Network[^]*10250[^]*Open problems/,
   );
   expect(html).not.toContain('href=');
   const png = Buffer.from(/base64,([^"]+)/.exec(html)?.[1] ?? '', 'base64');

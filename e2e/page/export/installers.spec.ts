@@ -22,9 +22,9 @@ test('three masters with kube-vip become a zip for k3s in two more actions', asy
   await page.getByRole('option', { name: 'k3s' }).click();
 
   await expect(files.file('hosts/master-1/etc/rancher/k3s/config.yaml')).toContainText('tls-san:');
-  await expect(verdict.sentence).toHaveText('Survives any one host');
+  await expect(verdict.sentence).toHaveText('Survives the loss of any one host');
   const download = page.waitForEvent('download');
-  await click('Download as a draft');
+  await click('Download draft');
   const paths = [...readZip(await bytesOf(await download)).keys()];
   expect(paths.filter((path) => path.includes('/master-1/') || path.endsWith('setup.sh'))).toEqual([
     expect.stringMatching(/config\.yaml$/),
@@ -44,7 +44,7 @@ test('Files and Export name the keys that the files would change in an imported 
     .build();
   design.checks = { ...design.checks, running: true, changedKeys: ['profile', 'token', 'server'] };
   await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design) });
-  const warning = /these keys of your configs: .*profile/;
+  const warning = /these keys in your current configs: .*profile/;
 
   await designer.openPanel('files');
   await expect(designer.files.root.getByText(warning)).toBeVisible();

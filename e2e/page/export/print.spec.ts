@@ -19,7 +19,7 @@ test('prints the page for Word in black on white, without the designer', async (
   await page.emulateMedia({ media: 'print' });
   await expect(main).toBeHidden();
   await expect(paper).toContainText(
-    /Survives any one host or zone[^]*What if[^]*Machines[^]*not stated[^]*Open problems/,
+    /Survives the loss of any one host or zone[^]*What if[^]*Machines[^]*not specified[^]*Open problems/,
   );
   await expect(paper.locator('> svg')).toBeVisible();
   await expect(page.locator('body')).toHaveCSS('background-color', 'rgb(255, 255, 255)');

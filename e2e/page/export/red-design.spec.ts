@@ -18,7 +18,7 @@ test('Export accepts the risk of a single master by keyboard, and undoes that', 
   await expectAccessible(designer, 'the export of a red design');
 
   await choices.getByRole('button', { name: 'Accept the risk' }).press('Enter');
-  await expect(dialog).toContainText('A draft is for reading and review.');
+  await expect(dialog).toContainText('A draft is for review only.');
   await expect(choices.getByRole('button')).toHaveText(['Undo']);
 
   await page.keyboard.press('Tab');

@@ -35,7 +35,7 @@ test('with your own load balancer, the load balancers become devices', async ({
 
   const device = canvas.shape('host', 'lb-2');
   await canvas.select(device);
-  await expect(inspector.root).toContainText('If lb-2 is lost, the API keeps working.');
+  await expect(inspector.root).toContainText('If lb-2 is lost, the API stays up.');
   await page.keyboard.press('ControlOrMeta+d');
   await expect(canvas.shape('host', 'lb-3')).toHaveAccessibleName(placedIn('zone', 'zone-b'));
   await expect(canvas.shape('host', 'lb-3')).toHaveAttribute('aria-selected', 'true');

@@ -18,7 +18,7 @@ test('AWS in three named zones is green after eight actions, and its zip has Ter
     click('Choose…'),
     async () => {
       // The card is amber until the cloud has a name, so it must not say “Recommended”.
-      await expect(designer.frontChoice('outside')).toContainText('Usual choice');
+      await expect(designer.frontChoice('outside')).toContainText('Common choice');
       await expect(page.locator('[data-owners] button').first()).toHaveAttribute(
         'data-front',
         'aws',
@@ -32,12 +32,12 @@ test('AWS in three named zones is green after eight actions, and its zip has Ter
   }
   expect(actions).toHaveLength(8);
   await expect(canvas.shape('zone', 'eu-west-1c')).toBeVisible();
-  await expect(verdict.sentence).toHaveText('Survives any one host or zone');
+  await expect(verdict.sentence).toHaveText('Survives the loss of any one host or zone');
   await expect(canvas.shape('cloud-lb', 'api')).toContainText('AWS');
   expect((await designer.topology()).cluster.environment).toBe('aws');
   await designer.press('show-files');
   const download = page.waitForEvent('download');
-  await click('Download as a draft')();
+  await click('Download draft')();
   const paths = [...readZip(await bytesOf(await download)).keys()];
   expect(paths).toContainEqual(expect.stringMatching(/cloud\/aws\/main\.tf$/));
 });

@@ -50,14 +50,12 @@ test('each chooser returns to an option after an edit and a reload', async ({ de
   await expect(designer.undoButton()).toBeEnabled();
 
   await word(designer, 'Stacked etcd').click();
-  await expect(option(page, 'External')).toHaveAccessibleDescription(
-    /Brings back this choice’s earlier/,
-  );
+  await expect(option(page, 'External')).toHaveAccessibleDescription(/Restores your previous/);
   await option(page, 'External').click();
   await page.getByTitle('How do clients reach the API?').click();
-  await expect(designer.frontChoice('pair')).toContainText('Brings back this choice’s earlier');
+  await expect(designer.frontChoice('pair')).toContainText('Restores your previous');
   await designer.frontChoice('pair').click();
-  await expect(designer.toast('Brought back this choice’s earlier values')).toBeVisible();
+  await expect(designer.toast('Restored your previous values for this option')).toBeVisible();
   await word(designer, 'kubeasz').click();
   await option(page, 'kubeadm').click();
   const last = await designer.topology();
@@ -78,7 +76,7 @@ test('the load balancers move onto the masters and off again', async ({ designer
   await designer.frontChoice('onMasters').click();
   await expect(designer.canvas.shape('host', 'lb-1')).toHaveCount(0);
   await page.getByTitle('How do clients reach the API?').click();
-  await expect(designer.frontChoice('onMasters')).toContainText('In the design');
+  await expect(designer.frontChoice('onMasters')).toContainText('Current');
   await designer.frontChoice('pair').click();
   expect(await designer.topology()).toEqual(first);
 });

@@ -36,7 +36,7 @@ for (const front of ['dns', 'external'] as const) {
     const actions: readonly (() => Promise<unknown>)[] = [
       () => page.keyboard.press('Control+v'),
       click('Apply 12 rows'),
-      click('They don’t'),
+      click('No, they don’t'),
       click('How do clients reach the API?'),
       async () => {
         await expect(designer.frontChoice('dns')).toBeFocused();
@@ -60,7 +60,9 @@ for (const front of ['dns', 'external'] as const) {
       () => designer.press('show-files'),
     ];
     for (const action of actions) await action();
-    await expect(verdict.sentence).toHaveText('Survives any one host, hypervisor or zone');
+    await expect(verdict.sentence).toHaveText(
+      'Survives the loss of any one host, hypervisor or zone',
+    );
     await expect(designer.files.state).toHaveText(label('files:state.ready'));
     const files = readZip(await bytesOf(await designer.files.downloadZip()));
     expect(actions.length + 1).toBeLessThanOrEqual(15);

@@ -1,7 +1,7 @@
 import { expect, test } from '../../support/fixtures.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 
-const question = 'What must it survive?';
+const question = 'Which failures must it survive?';
 
 test('a demand gives designs at once, and one click opens the recommended one', async ({
   designer,
@@ -40,7 +40,7 @@ test('a list of hosts and one answer give the design behind the company’s load
   await dialog.getByRole('button', { name: 'Any two hosts' }).click();
   await dialog.getByText('Use your own hosts').click();
   await dialog
-    .getByRole('textbox', { name: 'List of hosts' })
+    .getByRole('textbox', { name: 'Host list' })
     .fill(
       [
         'fra1-cp01\t10.20.1.11\tFRA-1',
@@ -59,7 +59,7 @@ test('a list of hosts and one answer give the design behind the company’s load
   await verdict.choose(/^In \S+ and \S+/);
   await verdict.choose('By BGP');
   await expect(verdict.sentence).toHaveText(
-    'Survives any two hosts or one zone (one of api-1 and api-2 must stay up)',
+    'Survives the loss of any two hosts or one zone (at least one of api-1 and api-2 must stay up)',
   );
   await expect(canvas.root).toContainText('muc-cp01');
 });
@@ -72,7 +72,7 @@ test('the button shows its repair, and makes it in one step', async ({ unopened:
   await repair.hover();
   await expect(designer.canvas.root).toContainText('zone-c');
   await expect(page.getByRole('tooltip')).toContainText(
-    'Verdict afterwards: Survives any one host or zone',
+    'New verdict: Survives the loss of any one host or zone',
   );
   expect(await designer.topology()).toEqual(before);
   await repair.click();
@@ -106,7 +106,7 @@ test('regions ask for the round trip, and those of Azure bring their own', async
   const dialog = page.getByRole('dialog', { name: question });
   await dialog.getByRole('radio', { name: 'Regions' }).click();
   await expect(dialog.getByRole('button', { name: 'Any one region' })).toBeVisible();
-  await expect(dialog).toContainText('Enter the round trip');
+  await expect(dialog).toContainText('Enter the round-trip');
   await dialog.getByRole('radio', { name: 'Azure' }).click();
   for (const name of ['West Europe', 'North Europe', 'UK South']) {
     await dialog.getByRole('button', { name: 'Choose an Azure region' }).press('Enter');
@@ -119,7 +119,7 @@ test('regions ask for the round trip, and those of Azure bring their own', async
   await expect(dialog).toContainText('waits 13 to 21 ms');
   await expectAccessible(designer, 'designs across regions');
   await designer.inspector.enter(
-    dialog.getByRole('spinbutton', { name: 'Round trip between regions' }),
+    dialog.getByRole('spinbutton', { name: 'Round-trip time between regions' }),
     '30',
   );
   await expect(dialog).toContainText('waits 30 ms');
@@ -148,7 +148,7 @@ test('Escape and the browser’s Back close the dialog, and lose no answer', asy
   await designer.runCommand('find-design');
   const dialog = page.getByRole('dialog', { name: question });
   const both = dialog.getByRole('button', { name: 'One zone and one host' });
-  const list = dialog.getByRole('textbox', { name: 'List of hosts' });
+  const list = dialog.getByRole('textbox', { name: 'Host list' });
   const hosts = ['a', 'b', 'c'].map((zone, at) => `cp-${zone}\t10.20.1.1${at}\tsite-${zone}`);
   await both.click();
   await dialog.getByRole('button', { name: 'Add a zone', exact: true }).click();

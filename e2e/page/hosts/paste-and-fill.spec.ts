@@ -148,7 +148,7 @@ test('the line leads on after IPv6 addresses, and to the cell of a duplicate', a
 
   await address('master-2').fill(await address('master-1').inputValue());
   await page.keyboard.press('Enter');
-  await verdict.root.getByRole('button', { name: 'Correct the value' }).click();
+  await verdict.root.getByRole('button', { name: 'Fix the value' }).click();
   await expect(hosts.locator(':focus')).toHaveAttribute('aria-invalid', 'true');
 });
 

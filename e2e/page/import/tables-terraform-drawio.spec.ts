@@ -59,7 +59,7 @@ test('a list with a column of clusters opens the preview on an empty canvas', as
 }) => {
   const content = 'name,ip,role,Cluster\nm1,10.0.0.1,master,east\nm2,10.0.0.2,master,west\n';
   await designer.dropFiles({ name: 'hosts.csv', content });
-  await expect(designer.page.getByRole('dialog')).toContainText('masters of several clusters');
+  await expect(designer.page.getByRole('dialog')).toContainText('masters from several clusters');
 });
 
 test('a page with a table keeps its configs', async ({ designer }) => {

@@ -38,16 +38,16 @@ test('the cluster of a bank takes at most 30 actions to a zip without examples',
     () => designer.press('show-hosts'),
     enter('etcd backup target', 'backup.bank.example'),
     // The names of the two appliances.
-    click('Keep the suggestions'),
+    click('Accept suggestions'),
     async () => {
       await page.keyboard.press('Control+k');
-      await page.keyboard.type('ssh user');
-      await page.getByRole('option').filter({ hasText: 'ssh user' }).first().click();
+      await page.keyboard.type('SSH user');
+      await page.getByRole('option').filter({ hasText: 'SSH user' }).first().click();
     },
-    enter('ssh user', 'ops'),
+    enter('SSH user', 'ops'),
     enter('Package source', 'https://nexus.bank.example/repository/k8s'),
     () => designer.press('show-settings'),
-    enter('Round trip between zones', '8'),
+    enter('Round-trip time between zones', '8'),
     () => inspector.toggle('cluster.encryptSecrets').click(),
     () => inspector.toggle('cluster.auditLog').click(),
     () => inspector.toggle('cluster.companyCa').click(),
@@ -59,7 +59,9 @@ test('the cluster of a bank takes at most 30 actions to a zip without examples',
     () => designer.press('show-files'),
   ];
   for (const action of actions) await action();
-  await expect(verdict.sentence).toHaveText(/^Survives any two hosts or one zone \(one of /);
+  await expect(verdict.sentence).toHaveText(
+    /^Survives the loss of any two hosts or one zone \(one of /,
+  );
   await expect(designer.files.state).toHaveText(label('files:state.ready'));
   const download = await designer.files.downloadZip();
   expect(actions.length + 1).toBeLessThanOrEqual(30);

@@ -152,7 +152,7 @@ test('a press on a shape, the canvas, a tab or a button commits first', async ({
 
   await typeOver(name, '');
   await canvas.select(card(designer, 'lb-1'));
-  await expect(designer.toast('Name keeps its value. Enter a name.')).toBeVisible();
+  await expect(designer.toast('Name was not changed. Enter a name.')).toBeVisible();
   await card(designer, 'lb-1').press('F2');
   await page.getByTestId(testIds.renameField).fill('edge ');
   await clickEmptyCanvas();
@@ -239,7 +239,7 @@ test('another tab changes the value, deletes the host, or deletes a row above', 
   const name = nameField(designer);
   await typeOver(name, 'mine');
   await other.inspector.enter(nameField(other), 'theirs');
-  await expect(name).toHaveAccessibleDescription(/Changed elsewhere to “theirs”/);
+  await expect(name).toHaveAccessibleDescription(/This value was changed elsewhere to “theirs”/);
   await name.press('Enter');
   await expect(nameField(other)).toHaveValue('mine');
   await typeOver(name, 'gone');
@@ -323,7 +323,7 @@ test('Hosts undoes a cell, and counts refused values instead of saying that it i
   await expect(designer.undoButton()).toBeDisabled();
   await typeOver(designer.hostsCell('Address of master-2'), '10.0.0.5/33\n');
   await typeOver(designer.hostsCell('Host subnet'), '10.0.0.0/33\n');
-  await hosts.getByRole('button', { name: '2 values are not applied' }).click();
+  await hosts.getByRole('button', { name: '2 values were not applied' }).click();
   await expect(designer.hostsCell('Address of master-2')).toBeFocused();
   await designer.openPanel('problems');
   for (const text of ['10.0.0.5/33', '10.0.0.0/33'])

@@ -119,7 +119,7 @@ test('properties of the design: name, profile, networks', async ({ unopened: des
   const pods = inspector.text('cluster.podSubnets');
   await pods.pressSequentially('10.300.0.0/16');
   await pods.press('Enter');
-  await expect(pods).toHaveAccessibleDescription(/10\.300\.0\.0\/16 is not a network/);
+  await expect(pods).toHaveAccessibleDescription(/10\.300\.0\.0\/16 is not a valid network/);
   await pods.press('Escape');
   await pods.pressSequentially('10.50.0.0/16, 10.60.0.0/16');
   await pods.press('Enter');

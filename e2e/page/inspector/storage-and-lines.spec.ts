@@ -31,7 +31,7 @@ test('an array and an uplink are entered in the inspector, and fail with their r
 
   await canvas.select(canvas.shape('zone', 'office'));
   await page.getByRole('combobox', { name: 'Links to other zones' }).click();
-  await page.getByRole('option', { name: 'Only through b' }).click();
+  await page.getByRole('option', { name: 'Only via b' }).click();
   await expect(canvas.shape('zone', 'office')).toContainText('via b');
 
   await simulation.begin();

@@ -33,7 +33,9 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   await library.open();
   await expect(library.rows).toHaveCount(2);
   await expect(library.row('Hangzhou 杭州')).toContainText(partOfLabel('library:openNow'));
-  await expect(library.row('Hangzhou 杭州')).toContainText('Survives any one host or zone');
+  await expect(library.row('Hangzhou 杭州')).toContainText(
+    'Survives the loss of any one host or zone',
+  );
   await expect(library.row('Hangzhou 杭州').locator('svg rect').first()).toBeVisible();
   await expect(library.row('Berlin')).toContainText('Fails if');
   await expect(library.root).toContainText(partOfLabel('library:use'));
@@ -216,8 +218,8 @@ test('an unnamed variant gets a title, is compared, and is found on the start pa
   await library.open();
   await library.button('compareNamed', { name }).click();
   await expect(page.getByRole('row', { name: /^zone-b is lost/ }).getByRole('cell')).toHaveText([
-    'Keeps working',
-    'Stops',
+    'API stays up',
+    'API goes down',
   ]);
   await expect(page.getByRole('dialog').locator('img')).toHaveCount(2);
   await expectAccessible(designer, 'variants', '[role=dialog]');

@@ -12,7 +12,8 @@ const widest = 1_200;
 
 const caption = {
   heading: 'Payments',
-  verdict: 'Fails if zone-a is lost: only 1 of 3 etcd members is left. Survives any one host.',
+  verdict:
+    'Fails if zone-a is lost: etcd loses quorum (1 of 3 members left). Survives the loss of any one host.',
 };
 
 // Version 13 gets the curves with which `drawMermaid` draws.

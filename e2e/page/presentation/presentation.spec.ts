@@ -115,7 +115,7 @@ test('shows the chosen slides in order, stores them in the design, exports them'
     expect.stringMatching(/^04-.*zone-a.*zone-b.*\.svg$/),
   ]);
   const second = [...pictures.values()][1]?.text ?? '';
-  expect(second).toContain(`>The API keeps working</text>`);
+  expect(second).toContain(`>The API stays up</text>`);
   expect(second).toContain(`>${label('presentation:progress', { number: 2, of: 4 })}</text>`);
 
   const drawn = page.waitForEvent('download');

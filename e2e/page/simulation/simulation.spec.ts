@@ -50,8 +50,8 @@ test('one click asks what happens without a zone, another one adds a master', as
   await canvas.shape('zone', 'zone-a').click({ button: 'right', position: { x: 8, y: 8 } });
   await page.getByRole('menuitem', namedBy('canvas:menu.whatIf', { name: 'zone-a' })).click();
   await expect(simulation.sentence).toHaveText(outcomeOf('zone-a'));
-  await expect(simulation.headline).toHaveText('The API keeps working');
-  await expect(heard).toContainText(`The API keeps working. ${outcomeOf('zone-a')}`);
+  await expect(simulation.headline).toHaveText('The API stays up');
+  await expect(heard).toContainText(`The API stays up. ${outcomeOf('zone-a')}`);
   await expect(simulation.times).toContainText(partOfLabel('simulation:seconds', { after: 10 }));
   await expect(canvas.shape('zone', 'zone-a')).toHaveAccessibleName(state('why.failed'));
   await expect(canvas.shape('control-plane', 'master-1')).toHaveAccessibleName(
@@ -126,7 +126,7 @@ test('one chip fails the hypervisor whose loss is worst', async ({ unopened: des
   await designer.simulation.begin();
   await designer.simulation.ask('One hypervisor');
   await expect(designer.simulation.sentence).toHaveText('esx-2 is lost.');
-  await expect(designer.simulation.headline).toHaveText('The API stops');
+  await expect(designer.simulation.headline).toHaveText('The API goes down');
 });
 
 test('the command palette answers “fail …”, and the answer becomes a slide', async ({
@@ -140,7 +140,7 @@ test('the command palette answers “fail …”, and the answer becomes a slide
   await expect(simulation.sentence).toHaveText(outcomeOf('zone-b'));
   await simulation.answer.getByRole('button', namedBy('simulation:present')).click();
   const slide = page.getByTestId(testIds.presentation);
-  await expect(slide.getByRole('heading', { name: 'The API keeps working' })).toBeVisible();
+  await expect(slide.getByRole('heading', { name: 'The API stays up' })).toBeVisible();
   await expect(slide).toContainText(outcomeOf('zone-b'));
   await page.keyboard.press('Escape');
   await simulation.answer.getByRole('button', namedBy('simulation:copyPicture')).click();
@@ -281,7 +281,7 @@ test('a scenario is saved, survives a reload, is renamed, opened and deleted', a
   await simulation.begin();
   let dialog = await simulation.openSaved();
   const row = dialog.getByRole('listitem');
-  await expect(row).toContainText('zone-a and master-2 are lost: the API stops');
+  await expect(row).toContainText('zone-a and master-2 are lost: the API goes down');
   await row.getByRole('button', namedBy('simulation:renameIt')).click();
   await dialog.getByRole('textbox', namedBy('simulation:name')).fill('Zone and master');
   await page.keyboard.press('Enter');

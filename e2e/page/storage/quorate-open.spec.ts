@@ -72,7 +72,7 @@ test('the main job, while an agent, an editor, git and a second browser change t
     // The VIP also confirms the example subnet, which is the third row.
     await expect(changes.rows).toHaveCount(3);
     await expect(changes.line).toContainText(
-      /Survives any one host or zone.*Fails if lb-1 is lost/,
+      /Survives the loss of any one host or zone.*Fails if lb-1 is lost/,
     );
     await changes.decideAll('undoAll.all');
     await expect.poll(copy.read).toBe(mine);
@@ -177,7 +177,7 @@ test('an edit that would lose a comment waits in the browser, and an agent gets 
 }) => {
   const commented = copy.committed.replace(/members: \[[^,]*,/, '$& # active\n     ');
   copy.write(commented);
-  const reason = /line \d+: the edit would lose this comment/;
+  const reason = /line \d+: this comment/;
   const agent = await connectAgent(copy.folder);
   try {
     const answer = await agent.call('design', { file, remove: ['lb-2'] });
@@ -254,7 +254,7 @@ test('a narrow page says that an edit has not reached the file', async ({ copy, 
   await expect(designer.saveState).toBeHidden();
   rmSync(copy.path);
   await designer.rename('waiting');
-  await expect(designer.toast(file)).toContainText('wait in this browser');
+  await expect(designer.toast(file)).toContainText('so they are kept in this browser');
 });
 
 test('a draft outlasts a change of the file, and the browser asks before it leaves the file old', async ({

@@ -23,7 +23,9 @@ test('two masters in two rooms end without colour after two choices', async ({ d
   await expect(verdict.fails('zone-a')).toBeVisible();
   await designer.judged();
   await verdict.choose('Accept the risk of losing zone-a');
-  await expect(sentence).toHaveText('Survives any one host, but not zone-a (accepted)');
+  await expect(sentence).toHaveText(
+    'Survives the loss of any one host, but fails if zone-a is lost (risk accepted)',
+  );
   await expect(sentence).not.toHaveAttribute('data-colour');
   await expect(verdict.root.getByTestId(testIds.step)).toHaveCount(0);
 
@@ -42,7 +44,7 @@ test('Problems accepts the loss of a lab, keeps the reason, and withdraws it', a
   await designer.judged();
   await designer.openPanel('problems');
   await page.getByRole('button', { name: 'Accept the risk of losing master-1' }).last().click();
-  await expect(sentence).toHaveText('Fails if master-1 is lost (accepted)');
+  await expect(sentence).toHaveText('Fails if master-1 is lost (risk accepted)');
   await expectAccessible(designer, 'an accepted loss');
 
   await accepted.getByRole('button', namedBy('problems:accepted.reason')).click();
@@ -75,15 +77,15 @@ test('a repair by a drag ends the acceptance, and one Undo restores it', async (
   await designer.openFiles({ name: 'r.topology.json', content: JSON.stringify(design.build()) });
   await expect(verdict.sentence).toContainText('(accepted)');
   await canvas.dragInto(canvas.shape('host', 'master-3'), 'zone', 'zone-c');
-  await expect(designer.toasts).toHaveText([/removes the acceptance of the loss of zone-a/]);
-  await expect(verdict.sentence).toHaveText('Survives any one host or zone');
+  await expect(designer.toasts).toHaveText([/, the risk of losing zone-a/]);
+  await expect(verdict.sentence).toHaveText('Survives the loss of any one host or zone');
 
   await designer.toasts.getByRole('button', { name: 'Undo' }).click();
   await expect(verdict.sentence).toContainText('(accepted)');
   await designer.openPanel('problems');
   await expect(page.getByRole('region', namedBy('problems:accepted.title'))).toContainText('Old');
   await designer.press('redo');
-  await expect(verdict.sentence).toHaveText('Survives any one host or zone');
+  await expect(verdict.sentence).toHaveText('Survives the loss of any one host or zone');
   expect((await designer.topology()).checks.waivers).toEqual([]);
 
   // A higher goal contradicts the acceptance, which stays in the design.
@@ -110,7 +112,7 @@ test.describe('on a small laptop', () => {
     await designer.judged();
     await verdict.choose(/ new zone/);
     await expect(verdict.survives('zone')).toBeVisible();
-    await expect(toasts).toHaveText([/^Applied this repair.*Undo$/]);
+    await expect(toasts).toHaveText([/^Repair applied.*Undo$/]);
     await designer.openPanel('hosts');
     await expect(toasts).toHaveCount(0);
   });

@@ -19,10 +19,10 @@ test('Settings says that a cluster runs, and its switch makes it a planned one',
     );
   await designer.openFiles(fileOf(running));
   await designer.canvas.decisions.filter({ hasText: /^Kubernetes 1\./ }).click();
-  await expect(page.getByText('This design counts as a running cluster.')).toBeVisible();
+  await expect(page.getByText('This design is treated as an existing cluster.')).toBeVisible();
   await expect(page.getByText('Assumed, not imported')).toHaveCount(1);
   await page.getByRole('switch', { name: 'This cluster is not installed yet' }).click();
-  await expect(page.getByText('This design counts as a planned cluster.')).toBeVisible();
+  await expect(page.getByText('This design is treated as a planned cluster.')).toBeVisible();
   expect((await designer.topology()).checks.running).toBe(false);
 });
 
@@ -37,10 +37,10 @@ test('Hosts asks about a lone address, until the user says that it is right', as
     .with(({ hosts }) => (hosts[2]!.addresses = ['10.9.0.13']));
   await designer.openFiles(fileOf(mistyped));
   await designer.canvas.shape('vip', 'vip').getByText('10.0.0.100:6443').dblclick();
-  const question = page.locator('[data-panel=hosts]').getByText('Is 10.9.0.13 right for');
+  const question = page.locator('[data-panel=hosts]').getByText('The address 10.9.0.13 of');
   await expect(question).toBeVisible();
   await expectAccessible(designer, 'a lone address', '[data-panel=hosts]');
-  await page.getByRole('button', { name: 'It is right' }).click();
+  await page.getByRole('button', { name: 'Confirm address' }).click();
   await expect(question).toHaveCount(0);
   await expect(designer.hostsCell('Address of master-3')).toBeFocused();
 });

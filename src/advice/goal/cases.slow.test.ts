@@ -37,14 +37,14 @@ interface Case {
 }
 
 const threeZones = [
-  '1+1+1 kube-vip: Survives any one host or zone, About 2 minutes down a year',
-  '1+1+1 on-masters: Survives any one host or zone, About 2 minutes down a year',
-  '1+1+1 own-hosts 1+1+0: Survives any one host or zone, About 3 minutes down a year',
-  '2+2+1 kube-vip: Survives any two hosts or one zone, About 1 minute down a year',
+  '1+1+1 kube-vip: Survives the loss of any one host or zone, About 2 minutes of downtime a year',
+  '1+1+1 on-masters: Survives the loss of any one host or zone, About 2 minutes of downtime a year',
+  '1+1+1 own-hosts 1+1+0: Survives the loss of any one host or zone, About 3 minutes of downtime a year',
+  '2+2+1 kube-vip: Survives the loss of any two hosts or one zone, About 1 minute of downtime a year',
 ];
 const outside = [
-  '1+1+1 outside: Survives any one host or zone, Downtime not measured',
-  '2+2+1 outside: Survives any two hosts or one zone, Downtime not measured',
+  '1+1+1 outside: Survives the loss of any one host or zone, Downtime not measured',
+  '2+2+1 outside: Survives the loss of any two hosts or one zone, Downtime not measured',
 ];
 
 const cases: readonly Case[] = [
@@ -57,20 +57,20 @@ const cases: readonly Case[] = [
     asks: 'a small company with three servers in one room, any one may fail',
     goal: { zones: zonesWithRoom('room', 3), survive: surviveHosts(1), mostHosts: 3, nodes: 10 },
     designs: [
-      '3 kube-vip: Survives any one host, Under 1 minute down a year, without zone failures',
-      '3 on-masters: Survives any one host, Under 1 minute down a year, without zone failures',
+      '3 kube-vip: Survives the loss of any one host, Under 1 minute of downtime a year, excluding zone failures',
+      '3 on-masters: Survives the loss of any one host, Under 1 minute of downtime a year, excluding zone failures',
     ],
   },
   {
     asks: 'two data centres only, either may fail',
     goal: { zones: zonesWithRoom('dc', 5, 5), mostHosts: 10 },
     reason:
-      'With two zones, one of them always holds at least half of the etcd members. If it fails, the rest is no majority.',
+      'With two zones, one of them always has at least half of the etcd members. If that one fails, etcd loses quorum.',
     remedies: [
       'Add a zone with one host',
       'Build a cluster in each zone instead of one across both',
-      'Accept that the API stops when a zone fails',
-      'Keep most etcd members in one zone, and snapshots in the other (without the first, the API stops until you rebuild etcd by hand)',
+      'Accept that losing a zone takes the API down',
+      'Keep most etcd members in one zone and snapshots in the other (if the first is lost, the API is down until you rebuild etcd manually)',
     ],
   },
   {
@@ -81,7 +81,9 @@ const cases: readonly Case[] = [
   {
     asks: 'an edge site with one server',
     goal: { zones: zonesWithRoom('site', 1), survive: surviveHosts(0), mostHosts: 1, nodes: 1 },
-    designs: ['1 direct: Survives no failure, About 7 hours down a year, without zone failures'],
+    designs: [
+      '1 direct: Tolerates no failures, About 7 hours of downtime a year, excluding zone failures',
+    ],
   },
   {
     asks: 'a bank with three regions 20 ms apart, any one region and any two hosts may fail',
@@ -94,15 +96,15 @@ const cases: readonly Case[] = [
       sharedNetwork: false,
     },
     designs: [
-      '2+2+1 dns: Survives any two hosts or one region, Downtime not measured',
-      '2+2+1 node-proxy: Survives any two hosts or one region, Downtime not measured',
-      '2+2+1 dns-checked: Survives any two hosts or one region, Downtime not measured',
-      '2+2+1 outside: Survives any two hosts or one region, Downtime not measured',
+      '2+2+1 dns: Survives the loss of any two hosts or one region, Downtime not measured',
+      '2+2+1 node-proxy: Survives the loss of any two hosts or one region, Downtime not measured',
+      '2+2+1 dns-checked: Survives the loss of any two hosts or one region, Downtime not measured',
+      '2+2+1 outside: Survives the loss of any two hosts or one region, Downtime not measured',
     ],
   },
   { asks: 'AWS, three zones, any one may fail', goal: { environment: 'aws' }, designs: outside },
   {
-    asks: 'the same, at most ten minutes down a year',
+    asks: 'the same, at most ten minutes of downtime a year',
     goal: { environment: 'aws', mostMinutes: 10 },
     designs: outside,
   },
@@ -115,9 +117,9 @@ const cases: readonly Case[] = [
       roundTrip: 0.2,
     },
     designs: [
-      '1+1+1+1+1 kube-vip: Survives any two hosts or racks, Under 1 minute down a year, without zone failures',
-      '1+1+1+1+1 on-masters: Survives any two hosts or racks, Under 1 minute down a year, without zone failures',
-      '1+1+1+1+1 own-hosts 1+1+1+0+0: Survives any two hosts or racks, Under 1 minute down a year, without zone failures',
+      '1+1+1+1+1 kube-vip: Survives the loss of any two hosts or racks, Under 1 minute of downtime a year, excluding zone failures',
+      '1+1+1+1+1 on-masters: Survives the loss of any two hosts or racks, Under 1 minute of downtime a year, excluding zone failures',
+      '1+1+1+1+1 own-hosts 1+1+1+0+0: Survives the loss of any two hosts or racks, Under 1 minute of downtime a year, excluding zone failures',
     ],
   },
   {
@@ -137,57 +139,57 @@ const cases: readonly Case[] = [
     asks: 'three zones, any one may fail, and a host more during an upgrade',
     goal: { mostHosts: 15, survive: upgrade },
     reason:
-      'While one zone is down, even seven etcd members leave just a majority in the other two. No further host may fail.',
+      'Even with seven etcd members, losing one zone leaves only a bare majority in the other two. If one more host fails, etcd loses quorum.',
     remedies: [
       'Add a zone with one host',
-      'Let no host fail while a zone is down',
-      'Accept that the API stops when a zone fails',
+      'Do not require surviving a host failure while a zone is down',
+      'Accept that losing a zone takes the API down',
     ],
   },
   {
     asks: '2,000 nodes in three zones',
     goal: { nodes: 2000, mostHosts: 15 },
     designs: [
-      '1+1+1 on-masters, etcd 1+1+1: Survives any one host or zone, About 2 minutes down a year',
-      '1+1+1 on-masters: Survives any one host or zone, About 2 minutes down a year',
-      '1+1+1 own-hosts 1+1+0: Survives any one host or zone, About 3 minutes down a year',
-      '2+2+1 on-masters: Survives any two hosts or one zone, About 1 minute down a year',
+      '1+1+1 on-masters, etcd 1+1+1: Survives the loss of any one host or zone, About 2 minutes of downtime a year',
+      '1+1+1 on-masters: Survives the loss of any one host or zone, About 2 minutes of downtime a year',
+      '1+1+1 own-hosts 1+1+0: Survives the loss of any one host or zone, About 3 minutes of downtime a year',
+      '2+2+1 on-masters: Survives the loss of any two hosts or one zone, About 1 minute of downtime a year',
     ],
   },
   {
     asks: 'three zones with a network each',
     goal: { sharedNetwork: false },
     designs: [
-      '1+1+1 dns: Survives any one host or zone, About 3 minutes down a year',
-      '1+1+1 node-proxy: Survives any one host or zone, About 2 minutes down a year',
-      '2+2+1 node-proxy: Survives any two hosts or one zone, About 1 minute down a year',
-      '1+1+1 dns-checked: Survives any one host or zone, About 2 minutes down a year',
-      '1+1+1 outside: Survives any one host or zone, Downtime not measured',
+      '1+1+1 dns: Survives the loss of any one host or zone, About 3 minutes of downtime a year',
+      '1+1+1 node-proxy: Survives the loss of any one host or zone, About 2 minutes of downtime a year',
+      '2+2+1 node-proxy: Survives the loss of any two hosts or one zone, About 1 minute of downtime a year',
+      '1+1+1 dns-checked: Survives the loss of any one host or zone, About 2 minutes of downtime a year',
+      '1+1+1 outside: Survives the loss of any one host or zone, Downtime not measured',
     ],
   },
   {
     asks: 'only two machines',
     goal: { zones: zonesWithRoom('room', 2), survive: surviveHosts(1), mostHosts: 2 },
     reason:
-      'To survive any one host, etcd needs three members on three hosts, because two must remain. There is room for only two.',
+      'To survive the loss of any one host, etcd needs three members on three hosts, because two must stay up for quorum. There is room for only two.',
     remedies: [
       'Provide three hosts',
       'Add a small third host for a third etcd member (it needs a fast disk)',
-      'Run one master, and copy its snapshots to the other host (the API stops with the master, and a restore loses the latest changes)',
+      'Run one master and copy its snapshots to the other host (losing the master takes the API down, and a restore loses the latest changes)',
     ],
   },
   {
     asks: 'four hosts in one room, any two may fail',
     goal: { zones: zonesWithRoom('room', 4), survive: surviveHosts(2), mostHosts: 4 },
     reason:
-      'To survive any two hosts, etcd needs five members on five hosts, because three must remain. There is room for only four.',
-    remedies: ['Provide five hosts', 'Survive any one host instead of two'],
+      'To survive the loss of any two hosts, etcd needs five members on five hosts, because three must stay up for quorum. There is room for only four.',
+    remedies: ['Provide five hosts', 'Survive the loss of any one host instead of two'],
   },
   {
     asks: 'three zones, any two may fail',
     goal: { survive: { hosts: 1, zones: 2, hostToo: false }, mostHosts: 15 },
     reason:
-      'Three zones can be split into two groups of at most two. Either group may fail, but only one can hold a majority of the etcd members.',
+      'Three zones can be split into two groups of at most two. The cluster must survive the loss of either group, but only one group can have a majority of the etcd members.',
     remedies: ['Survive any one zone instead of two'],
   },
   {
@@ -197,12 +199,12 @@ const cases: readonly Case[] = [
       survive: { hosts: 2, zones: 1, hostToo: false },
     },
     reason:
-      'To survive any two hosts and any one zone, etcd needs five members on five hosts, because three must remain. One zone may hold at most two of them, so there is room for only four.',
+      'To survive the loss of any two hosts and any one zone, etcd needs five members on five hosts, because three must stay up for quorum. At most two of them can be in any one zone, so there is room for only four.',
     remedies: [
       'Add a zone with one host',
-      'Provide five hosts with room in more zones',
-      'Survive any one host instead of two',
-      'Accept that the API stops when a zone fails',
+      'Provide five hosts, spread across more zones',
+      'Survive the loss of any one host instead of two',
+      'Accept that losing a zone takes the API down',
     ],
   },
 ];
@@ -289,14 +291,14 @@ it('says what is equal in all designs once, and why to choose each', () => {
     new Set(choices.map((choice) => inEnglish(whenToChooseText(choice, usualGoal, choices)))).size,
   ).toBe(4);
   expect(notesForAllChoices(usualGoal, choices).map(inEnglish)[0]).toBe(
-    'While a zone is down, one more failed host can stop the API.',
+    'While a zone is down, one more host failure could take the API down.',
   );
   expect(etcdLatencyWarning(usualGoal)).toBeUndefined();
 });
 
 it('says first what a write costs across regions', () => {
   expect(inEnglish(etcdLatencyWarning({ ...usualGoal, kind: 'region', roundTrip: 20 })!)).toBe(
-    'A write to etcd waits 20 ms for another region. Most people run one cluster in each region.',
+    'Each etcd write waits 20 ms for another region. Most teams run a separate cluster in each region.',
   );
 });
 
@@ -324,7 +326,5 @@ it.each([
 
 it('uses the load balancer of the company, and says what it does not know of it', () => {
   const [best] = chooseDesigns({ ...usualGoal, ownBalancer: true });
-  expect(inEnglish(best!.verdict.sentence)).toMatch(
-    /, if the devices of “api” do not share a zone$/,
-  );
+  expect(inEnglish(best!.verdict.sentence)).toMatch(/, if the “api” devices do not share a zone$/);
 });

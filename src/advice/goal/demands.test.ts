@@ -41,7 +41,7 @@ function answerText(special: Partial<Goal>): string {
 }
 
 it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
-  ['one site', oneSite, ['Three hosts are enough', 'kube-vip', 'without zone failures']],
+  ['one site', oneSite, ['Three hosts are enough', 'kube-vip', 'excluding zone failures']],
   ['two zones', { zones: zonesWithRoom(5, 5) }, ['Two zones are not enough', 'no majority']],
   ['at most two hosts', { ...oneSite, mostHosts: 2 }, ['Two hosts are not enough']],
   [
@@ -49,13 +49,13 @@ it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
     { survive: { hosts: 1, zones: 1, hostToo: true }, mostHosts: 15 },
     ['No design with up to seven etcd members'],
   ],
-  ['another cloud', { environment: 'other' }, ['behind the load balancer of the cloud']],
+  ['another cloud', { environment: 'other' }, ['behind a cloud load balancer']],
   [
     'zones of a cloud',
     { zones: ['a', 'b', 'c'].map((letter) => ({ name: `eu-west-1${letter}`, room: 5 })) },
-    ['behind the load balancer of the cloud', 'Choose that cloud as the environment'],
+    ['behind a cloud load balancer', 'Select that cloud as the environment'],
   ],
-  ['AWS', { environment: 'aws' }, ['Three masters behind the load balancer of the cloud']],
+  ['AWS', { environment: 'aws' }, ['Three masters behind a cloud load balancer']],
   [
     'five hosts that exist',
     {
@@ -74,15 +74,19 @@ it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
   [
     '400 nodes in zones with their own networks',
     { zones: zonesWithRoom(4, 4, 1), sharedNetwork: false, nodes: 400 },
-    ['two load balancers with one DNS name'],
+    ['two load balancers that share a DNS name'],
   ],
-  ['2,000 nodes', { nodes: 2000 }, ['Six hosts are enough\n', 'etcd has three separate hosts']],
-  ['150 ms between zones', { roundTrip: 150 }, ['but a problem remains', 'one cluster in each']],
+  ['2,000 nodes', { nodes: 2000 }, ['Six hosts are enough\n', 'etcd runs on three separate hosts']],
+  [
+    '150 ms between zones',
+    { roundTrip: 150 },
+    ['but there is still a problem', 'a separate cluster in each'],
+  ],
   ['8 ms between zones', { roundTrip: 8 }, ['are enough\n', 'waits 8 ms for another zone.\n']],
   [
     'two hosts or a zone, and one minute a year',
     { survive: { hosts: 2, zones: 1, hostToo: false }, mostMinutes: 1 },
-    [/Even the best design is down 1\.[0-5] minutes a year/],
+    [/Even the best design has 1\.[0-5] minutes of downtime a year/],
   ],
   [
     'a bank with its own load balancer',

@@ -23,16 +23,16 @@ import {
 
 const texts = localizedTexts({
   enough: '{Number} {count|host is|hosts are} enough',
-  warned: '{Number} {count|host is|hosts are} enough, but a problem remains',
+  warned: '{Number} {count|host is|hosts are} enough, but there is still a problem',
   hosts: '{Number} {count|host|hosts}',
   ownVip: 'a VIP on the masters',
   named: '{title}, {differs}',
   masters: '{number} masters',
   withExternalEtcd: '{number} masters and external etcd',
   cloudNames:
-    'The zones have names of a cloud. Choose that cloud as the environment to get Terraform files.',
+    'These look like a cloud provider’s zone names. Select that cloud as the environment to get Terraform files.',
   unknown: 'Downtime not computed',
-  neverInstalled: 'Quorate’s tests have never installed a cluster of this kind.',
+  neverInstalled: 'This kind of cluster has never been installed in Quorate’s tests.',
 });
 
 /**
@@ -41,47 +41,47 @@ const texts = localizedTexts({
  */
 const fronts = localizedTexts({
   direct: 'One master, without a load balancer.',
-  'kube-vip': '{Masters} masters. {program} moves the address between them.',
-  'node-proxy': '{Masters} masters. Each node has its own proxy, which finds them.',
+  'kube-vip': '{Masters} masters. {program} fails the VIP over between them.',
+  'node-proxy': '{Masters} masters. Each node connects to them through its own proxy.',
   'on-masters': '{Masters} masters. HAProxy and keepalived run on them.',
   'own-hosts': '{Masters} masters, and {balancers} load balancers on separate hosts.',
-  dns: '{Masters} masters, and {balancers} load balancers with one DNS name.',
+  dns: '{Masters} masters, and {balancers} load balancers that share a DNS name.',
   'dns-checked': '{Masters} masters behind a DNS name with health checks (GSLB).',
-  cloud: '{Masters} masters behind the load balancer of the cloud.',
+  cloud: '{Masters} masters behind a cloud load balancer.',
   external: '{Masters} masters behind a load balancer outside the cluster, such as an F5.',
 });
-const externalEtcd = localizedTexts({ text: '{parts} etcd has {number} separate hosts.' });
+const externalEtcd = localizedTexts({ text: '{parts} etcd runs on {number} separate hosts.' });
 
 const reasons = localizedTexts({
-  fewer: 'Choose it if fewer hosts matter more than its problems.',
-  hosts: 'Choose it if a host may fail while another one is being upgraded.',
-  zones: 'Choose it if more than one {zone} may fail.',
-  hostToo: 'Choose it if a host may fail while a {zone} is down.',
-  shared: 'Choose it if one master cannot handle all API requests.',
-  separate: 'Choose it if the load balancers must keep running while you rebuild masters.',
-  dns: 'Choose it if kubectl outside the cluster must fail over, too, and you have only plain DNS.',
-  'dns-checked': 'Choose it if your DNS service can check the masters.',
-  outside: 'Choose it if your company runs a load balancer that fails over between sites.',
-  etcd: 'Choose it if busy API servers slow down the disks of etcd.',
+  fewer: 'Choose this if using fewer hosts matters more to you than this design’s problems.',
+  hosts: 'Choose this to survive a host failure while another host is being upgraded.',
+  zones: 'Choose this to survive the loss of more than one {zone}.',
+  hostToo: 'Choose this to survive a host failure while a {zone} is down.',
+  shared: 'Choose this if one master cannot handle all API requests.',
+  separate: 'Choose this if the load balancers must keep running while you rebuild masters.',
+  dns: 'Choose this if you only have plain DNS, and kubectl outside the cluster must also fail over.',
+  'dns-checked': 'Choose this if your DNS service can run health checks on the masters.',
+  outside: 'Choose this if your company runs a load balancer that fails over between sites.',
+  etcd: 'Choose this if busy API servers slow down the etcd disks.',
 }) satisfies Readonly<Record<GoalOffer, Localized>>;
 const recommended = localizedTexts({
-  only: 'No other design offers more.',
-  first: 'It has the fewest hosts, and the least to operate.',
-  sound: 'Designs with fewer hosts have more problems, or need a further service.',
+  only: 'No other design has an advantage over this one.',
+  first: 'This design has the fewest hosts and is the simplest to operate.',
+  sound: 'Designs with fewer hosts have more problems or need an additional service.',
 });
 
 const notes = localizedTexts({
   write:
-    'A write to etcd waits {milliseconds} ms for another {zone}. Most people run one cluster in each region.',
-  writeNear: 'A write to etcd waits {milliseconds} ms for another {zone}.',
+    'Each etcd write waits {milliseconds} ms for another {zone}. Most teams run a separate cluster in each region.',
+  writeNear: 'Each etcd write waits {milliseconds} ms for another {zone}.',
   writeBetween:
-    'A write to etcd waits {least} to {most} ms for another region (medians that Microsoft published in July 2026). Most people run one cluster in each region.',
+    'Each etcd write waits {least} to {most} ms for another region (based on medians that Microsoft published in July 2026). Most teams run a separate cluster in each region.',
   writeUnknown:
-    'Each write to etcd waits for another region. Enter the round trip to see for how long. Most people run one cluster in each region.',
-  noHostToo: 'While a {zone} is down, one more failed host can stop the API.',
-  hostToo: 'While a {zone} is down, any one host may fail, too.',
+    'Each etcd write waits for another region. Enter the round-trip time to see how long. Most teams run a separate cluster in each region.',
+  noHostToo: 'While a {zone} is down, one more host failure could take the API down.',
+  hostToo: 'While a {zone} is down, the API can still survive the loss of any one host.',
   stacked:
-    'etcd runs on the masters. Separate etcd hosts do not improve failure tolerance, but help above {nodes} nodes.',
+    'etcd runs on the masters. Separate etcd hosts do not improve failure tolerance, but they help in clusters with more than {nodes} nodes.',
 });
 
 /** Returns the heading above the proposed designs, such as “Three hosts are enough”. */

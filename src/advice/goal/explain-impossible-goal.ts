@@ -34,28 +34,28 @@ export interface Impossible {
 }
 
 const texts = localizedTexts({
-  none: 'No design can do this',
-  upToSeven: 'No design with up to seven etcd members can do this',
+  none: 'No design can meet this goal',
+  upToSeven: 'No design with up to seven etcd members can meet this goal',
   fewZones: '{Number} {zones} {count|is|are} not enough',
   fewHosts: '{Number} {count|host is|hosts are} not enough',
-  minutes: 'Even the best design is down {minutes} {count|minute|minutes} a year.',
+  minutes: 'Even the best design has {minutes} {count|minute|minutes} of downtime a year.',
   minutesWithin:
-    'With at most {hosts} {most|host|hosts}, even the best design is down {minutes} {count|minute|minutes} a year.',
-  oneZone: 'All hosts are in one {zone}. If it fails, nothing is left.',
+    'With at most {hosts} {most|host|hosts}, even the best design has {minutes} {count|minute|minutes} of downtime a year.',
+  oneZone: 'All hosts are in one {zone}. If it fails, they all go down with it.',
   twoZones:
-    'With two {zones}, one of them always holds at least half of the etcd members. If it fails, the rest is no majority.',
+    'With two {zones}, one of them always has at least half of the etcd members. If that one fails, etcd loses quorum.',
   split:
-    '{All} {zones} can be split into two groups of at most {size}. Either group may fail, but only one can hold a majority of the etcd members.',
+    '{All} {zones} can be split into two groups of at most {size}. The cluster must survive the loss of either group, but only one group can have a majority of the etcd members.',
   hostTooOfThree:
-    'While one {zone} is down, even seven etcd members leave just a majority in the other two. No further host may fail.',
+    'Even with seven etcd members, losing one {zone} leaves only a bare majority in the other two. If one more host fails, etcd loses quorum.',
   hostToo:
-    'With {all} {zones}, not even seven etcd members survive the loss of {lost} {lostZones} and another host.',
+    'With {all} {zones}, even a seven-member etcd cluster cannot survive the loss of {lost} {lostZones} plus another host.',
   voters:
-    'Seven etcd members survive the loss of three hosts. More members make etcd slower, not safer.',
-  need: 'To survive {losses}, etcd needs {voters} members on {voters} hosts, because {rest} must remain. {limit}',
-  allowed: 'You allow {number}.',
+    'A seven-member etcd cluster survives the loss of three hosts. More members make etcd slower, not safer.',
+  need: 'To survive the loss of {losses}, etcd needs {voters} members on {voters} hosts, because {rest} must stay up for quorum. {limit}',
+  allowed: 'Your limit is {number}.',
   room: 'There is room for only {number}.',
-  share: 'One {zone} may hold at most {share} of them, so there is room for only {number}.',
+  share: 'At most {share} of them can be in any one {zone}, so there is room for only {number}.',
   and: '{one} and {next}',
   hosts: 'any {number} {count|host|hosts}',
   zones: 'any {number} {zones}',

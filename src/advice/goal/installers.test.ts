@@ -51,6 +51,6 @@ it.each(environments)('finds only designs that can be built in %s', (environment
 it('states the condition of a load balancer that may run in one zone', () => {
   const verdictIn = (environment: 'aws' | 'other'): string =>
     printedVerdict(solveGoal({ ...usualGoal, environment }).choices[0]!.design);
-  expect(verdictIn('other')).toContain('if “api” runs in the zones of all masters');
+  expect(verdictIn('other')).toContain('if “api” runs in every zone that has a master');
   expect(verdictIn('aws')).not.toContain('if “api”');
 });

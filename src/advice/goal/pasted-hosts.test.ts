@@ -68,5 +68,5 @@ it('widens no subnet of a zone around an address of another zone', () => {
     'a1 10.4.1.11 fra\na2 10.4.65.13 fra\nb1 10.4.65.11 muc\nb2 10.4.65.12 muc\nc1 10.4.129.11 ber';
   const { design } = chooseDesigns(goalFrom(list)).find((each) => each.design.hosts.length === 5)!;
   expect(design.network.hostSubnets.filter(({ cidr }) => cidr !== '')).toEqual([]);
-  expect(conditionalVerdictText(design)).toContain('if a2 gets an address of fra');
+  expect(conditionalVerdictText(design)).toContain('if a2 gets an address in fra');
 });

@@ -13,7 +13,7 @@ import {
 } from './goal.ts';
 
 const texts = localizedTexts({
-  noNames: 'No column holds names. Paste one host in each line: name, address, zone.',
+  noNames: 'No column with hostnames was found. Paste one host per line: name, address, zone.',
   zones: 'The list has {count} zones. The limit is {limit}.',
 });
 

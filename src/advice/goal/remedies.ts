@@ -17,17 +17,17 @@ const texts = localizedTexts({
   clusters: 'Build a cluster in each {zone} instead of one across both',
   allow: 'Allow {number} {count|host|hosts}',
   provide: 'Provide {number} {count|host|hosts}',
-  provideAround: 'Provide {number} {count|host|hosts} with room in more {zones}',
-  minutes: 'Accept {number} {count|minute|minutes} down a year',
-  noHostToo: 'Let no host fail while a {zone} is down',
-  hosts: 'Survive any {number} {count|host|hosts} instead of {before}',
-  zones: 'Survive any {number} {zones} instead of {before}',
-  noZone: 'Accept that the API stops when a {zone} fails',
+  provideAround: 'Provide {number} {count|host|hosts}, spread across more {zones}',
+  minutes: 'Accept {number} {count|minute|minutes} of downtime a year',
+  noHostToo: 'Do not require surviving a host failure while a {zone} is down',
+  hosts: 'Survive the loss of any {number} {count|host|hosts} instead of {before}',
+  zones: 'Survive the loss of any {number} {zones} instead of {before}',
+  noZone: 'Accept that losing a {zone} takes the API down',
   smallVoter: 'Add a small third host for a third etcd member (it needs a fast disk)',
   oneMaster:
-    'Run one master, and copy its snapshots to the other host (the API stops with the master, and a restore loses the latest changes)',
+    'Run one master and copy its snapshots to the other host (losing the master takes the API down, and a restore loses the latest changes)',
   mainZone:
-    'Keep most etcd members in one {zone}, and snapshots in the other (without the first, the API stops until you rebuild etcd by hand)',
+    'Keep most etcd members in one {zone} and snapshots in the other (if the first is lost, the API is down until you rebuild etcd manually)',
 });
 
 /**

@@ -15,22 +15,23 @@ import { hasStayed, type Departure } from './departure.ts';
 import type { PlannedSwitch } from './plan-switch.ts';
 
 const coming = localizedTexts({
-  back: 'Brings back this choice’s earlier values',
-  missing: 'Does not bring back {names}',
+  back: 'Restores your previous values for this option',
+  missing: 'Does not restore {names}',
   canReturn: 'You can switch back later',
   adds: 'Adds the {count|host|hosts} {names}',
   removes: 'Removes the {count|host|hosts} {names}',
-  converts: 'Turns {names} into {count|a device|devices}, without addresses or config files',
-  addsDevices: 'Draws the {count|device|devices} {names}',
+  converts: 'Turns {names} into {count|a device|devices} with no addresses or config files',
+  addsDevices: 'Adds the {count|device|devices} {names}',
   removesDevices: 'Removes the {count|device|devices} {names}',
   replaces: 'Replaces the API endpoints {names}',
   reverts: 'Turns the {count|device|devices} {names} into {count|a host|hosts}',
   promotes: 'Makes {names} {count|a master|masters}',
-  demotes: 'Removes the master from {names}',
-  outdated: 'Suggests another name or address for {names}, because the earlier one no longer fits',
+  demotes: 'Removes the master role from {names}',
+  outdated:
+    'Suggests a new name or address for {names}, because the previous one no longer applies',
   version: 'Changes Kubernetes from {was} to {is}',
-  serverPort: 'Changes the API server’s port from {was} to {is}',
-  clientPort: 'Changes the port for clients from {was} to {is}',
+  serverPort: 'Changes the API server port from {was} to {is}',
+  clientPort: 'Changes the client port from {was} to {is}',
   changes: 'Also changes {names}',
   drops: 'Drops the {count|setting|settings} {names}',
   notes: 'Deletes {count} {count|note|notes}',
@@ -38,22 +39,23 @@ const coming = localizedTexts({
 });
 
 const done: typeof coming = localizedTexts({
-  back: 'Brought back this choice’s earlier values',
-  missing: 'Did not bring back {names}',
+  back: 'Restored your previous values for this option',
+  missing: 'Did not restore {names}',
   canReturn: 'You can switch back later',
   adds: 'Added the {count|host|hosts} {names}',
   removes: 'Removed the {count|host|hosts} {names}',
-  converts: 'Turned {names} into {count|a device|devices}, without addresses or config files',
-  addsDevices: 'Drew the {count|device|devices} {names}',
+  converts: 'Turned {names} into {count|a device|devices} with no addresses or config files',
+  addsDevices: 'Added the {count|device|devices} {names}',
   removesDevices: 'Removed the {count|device|devices} {names}',
   replaces: 'Replaced the API endpoints {names}',
   reverts: 'Turned the {count|device|devices} {names} into {count|a host|hosts}',
   promotes: 'Made {names} {count|a master|masters}',
-  demotes: 'Removed the master from {names}',
-  outdated: 'Suggested another name or address for {names}, because the earlier one no longer fits',
+  demotes: 'Removed the master role from {names}',
+  outdated:
+    'Suggested a new name or address for {names}, because the previous one no longer applies',
   version: 'Changed Kubernetes from {was} to {is}',
-  serverPort: 'Changed the API server’s port from {was} to {is}',
-  clientPort: 'Changed the port for clients from {was} to {is}',
+  serverPort: 'Changed the API server port from {was} to {is}',
+  clientPort: 'Changed the client port from {was} to {is}',
   changes: 'Also changed {names}',
   drops: 'Dropped the {count|setting|settings} {names}',
   notes: 'Deleted {count} {count|note|notes}',
@@ -62,8 +64,8 @@ const done: typeof coming = localizedTexts({
 
 const missingParts = localizedTexts({
   waivers: '{count} {count|waiver|waivers}',
-  scenarios: 'the deleted steps of saved scenarios',
-  positions: 'the positions that you dragged the hosts to',
+  scenarios: 'the steps deleted from saved scenarios',
+  positions: 'the host positions that you set manually',
 });
 
 /** One thing that a switch does, which can be said before or after it. */

@@ -16,7 +16,7 @@ import { explainScenario } from '../../verdict/analysis/scenario/explain-scenari
 import type { Chooser } from './choosers.ts';
 import { isPlaceholderIn, listedPlaceholders } from '../../testing/designs/placeholders.ts';
 
-const back = 'Brings back this choice’s earlier values';
+const back = 'Restores your previous values for this option';
 
 /** Ordinary designs with settings that a switch would reset, some with an etcd witness. */
 const designs = fc

@@ -8,7 +8,7 @@ import { setAddress, SwitchingUser, withNginx } from '../../testing/edits/switch
 import { topology } from '../../testing/topology-builder.ts';
 import { problemsOf } from '../../verdict/diagnostics/run.ts';
 
-const back = 'Brings back this choice’s earlier values';
+const back = 'Restores your previous values for this option';
 
 const canReturn = 'You can switch back later';
 
@@ -139,13 +139,13 @@ it('returns the API port that an installer has changed, and adapts a later one',
   const user = withNginx();
   setCluster(user, { apiServerPort: 8443 });
   expect(user.choose('installer', 'rke2')).toContain(
-    'Changes the API server’s port from 8443 to 6443',
+    'Changes the API server port from 8443 to 6443',
   );
   user.choose('installer', 'kubeadm');
   expect(user.design.cluster.apiServerPort).toBe(8443);
   setCluster(user, { apiServerPort: 7443 });
   expect(user.choose('installer', 'rke2')).toContain(
-    'Changes the API server’s port from 7443 to 6443',
+    'Changes the API server port from 7443 to 6443',
   );
 });
 
@@ -301,7 +301,7 @@ it('names the waivers, scenario steps and positions that do not return', () => {
   expect(user.choose('front', 'kubeVip')).toContain('Deletes 2 waivers');
   user.edit({ type: 'rename', id: user.host('worker-1').id, name: 'edge' });
   expect(user.choose('front', 'pair')).toContain(
-    'Does not bring back 1 waiver, the deleted steps of saved scenarios, the positions that you dragged the hosts to',
+    'Does not restore 1 waiver, the steps deleted from saved scenarios, the host positions that you set manually',
   );
   expect(user.design.checks.waivers).toEqual([
     { ...waivers[1], element: user.index.loadBalancers[1]!.id },

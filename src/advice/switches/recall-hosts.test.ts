@@ -11,9 +11,7 @@ it('only suggests a name and address for a host whose own were typed again', () 
   setAddress(user, 'worker-1', address);
   const { id } = user.host('worker-1');
   user.edit({ type: 'rename', id, name: 'edge' });
-  expect(user.choose('front', 'pair').join()).toContain(
-    'Suggests another name or address for lb-1,',
-  );
+  expect(user.choose('front', 'pair').join()).toContain('Suggests a new name or address for lb-1,');
   expect(user.host('edge')).toMatchObject({ id, addresses: [address] });
   expect(isPlaceholderIn(user.design, address)).toBe(false);
   expect(isPlaceholderIn(user.design, user.host('lb-1').addresses[0]!)).toBe(true);
@@ -82,6 +80,6 @@ it('gives a host another name if its earlier one names a zone that is gone', () 
   user.edit({ type: 'rename', id: user.host('lb-2').id, name: 'edge-1c' });
   user.choose('front', 'kubeVip');
   user.edit({ type: 'remove', ids: ['zone-c'] });
-  expect(user.choose('front', 'pair').join()).toContain('Suggests another name');
+  expect(user.choose('front', 'pair').join()).toContain('Suggests a new name');
   expect(user.host('edge-1c')).toBeUndefined();
 });

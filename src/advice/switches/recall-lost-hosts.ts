@@ -19,7 +19,7 @@ import { movedWithNetwork } from './moved-addresses.ts';
 import { recallHosts } from './recall-hosts.ts';
 import { recallRoles, settingsOfHost } from './recall-roles.ts';
 
-const texts = localizedTexts({ back: '{label} (brings back {names})' });
+const texts = localizedTexts({ back: '{label} (restores {names})' });
 
 /** How many undo steps are searched. The page searches them between two frames. */
 const mostSteps = 30;

@@ -101,7 +101,7 @@ function missingParts(front: FrontKind, download: Download): string[] {
   const { installer, site, read, input } = download;
   const readme = read(/^README\.md$/);
   if (inputFiles[installer] === undefined)
-    return readme.includes('Quorate does not set up its nodes') ? [] : ['scope'];
+    return readme.includes('Quorate does not set up the nodes') ? [] : ['scope'];
   const { host = '' } = site.endpoint;
   const needsRecord = /[a-z]/.test(host) && installer !== 'kubeadm' && front !== 'nodeProxy';
   const certificate =

@@ -140,7 +140,7 @@ it('lets the company sign the authorities before kubeadm looks for them', () => 
   const placed = 'kubernetes:ca front-proxy:front-proxy-ca etcd:etcd/ca; do ca=${pair%%:*}; to=';
   // The CA files are copied again before each attempt, because `kubeadm reset` deletes them.
   expect(runbook.split('kubeadm init --config')[0]?.split(placed)).toHaveLength(3);
-  expect(runbook).toContain('kubeadm does not renew the authorities');
+  expect(runbook).toContain('kubeadm does not renew the CAs');
   expect(bundleOf(designWith({})).file('RUNBOOK.md')).not.toContain('kubernetes-ca');
 });
 
@@ -187,15 +187,15 @@ it.each([
 it('never writes the password of a proxy', () => {
   const { file, notes } = bundleOf(designWith({ httpProxy: 'http://me:geheim@proxy.example.com' }));
   expect(file('etc/http-proxy.env')).toBe('');
-  expect(notes).toContainEqual(expect.stringContaining('or it has a password'));
+  expect(notes).toContainEqual(expect.stringContaining('without a password'));
   expect(notes.join() + file('topology.json')).not.toContain('geheim');
 });
 
 it.each([
-  ['kubespray', 'Kubespray ignore these settings of the design: Network plugin, Image registry.'],
+  ['kubespray', 'Kubespray files ignore these design settings: Network plugin, Image registry.'],
   [
     'kubekey',
-    'KubeKey ignore these settings of the design: Network plugin, Image registry, ssh jump host.',
+    'KubeKey files ignore these design settings: Network plugin, Image registry, ssh jump host.',
   ],
 ] as const)('lists the settings that %s does not get', (installer, sentence) => {
   const { file } = bundleOf(
@@ -213,9 +213,7 @@ it.each([
 it('says that a registry is not valid', () => {
   const { file, notes } = bundleOf(designWith({ imageRegistry: 'harbor"; reboot #' }));
   expect(file('kubeadm/init.yaml')).not.toContain('reboot');
-  expect(notes).toContainEqual(
-    expect.stringContaining('The image registry does not have the form'),
-  );
+  expect(notes).toContainEqual(expect.stringContaining('The image registry must be in the format'));
 });
 
 it('reads a folder of Docker Hub in an older design as kubeadm does', () => {

@@ -23,7 +23,7 @@ function snapshotAdviceAfter(
 }
 
 it.each([
-  ['kubeadm', 'RUNBOOK.md', '## etcd has lost its quorum'],
+  ['kubeadm', 'RUNBOOK.md', '## etcd has lost quorum'],
   ['k3s', 'README.md', '--cluster-reset'],
   ['rke2', 'README.md', '--cluster-reset'],
 ] as const)('a lost quorum of %s points to steps that %s has', (installer, page, steps) => {

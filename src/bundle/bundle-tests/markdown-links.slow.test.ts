@@ -34,7 +34,7 @@ it('links from the start of the runbook to each emergency', () => {
   const start = runbook.split('\n## ')[0] ?? '';
   for (const title of [
     'The API does not respond',
-    'etcd has lost its quorum',
+    'etcd has lost quorum',
     'etcd is full',
     'Replace a master',
     'Replace a load balancer',

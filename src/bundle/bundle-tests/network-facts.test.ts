@@ -68,8 +68,8 @@ describe('the runbook', () => {
       targetType: 'ip',
     });
     const runbook = fileOf(document, 'RUNBOOK.md');
-    expect(runbook).toContain('forward `tcp/6443` to `tcp/6443` on each master');
-    expect(runbook).toContain('Extend it to each of these zones: zone-a');
+    expect(runbook).toContain('. Forward `tcp/6443` to `tcp/6443` on each master');
+    expect(runbook).toContain('Enable the load balancer in each of these zones: zone-a');
     expect(runbook).toContain('`target_type=ip`');
     expect(runbook).toContain('Turn off cross-zone balancing');
     expect(fileOf(cloudDesign({ provider: 'gcp' }), 'RUNBOOK.md')).toContain(
@@ -111,10 +111,10 @@ describe('hosts without firewall rules', () => {
     const { files, notes } = bundleOf(document);
     expect(files.filter(({ path }) => /nft|firewall/.test(path))).toEqual([]);
     expect(notes.map((note) => renderMessage(note.message, 'en'))).toContainEqual(
-      expect.stringContaining('turns firewall rules off, so none are included'),
+      expect.stringContaining('Firewall rules are turned off in the design, so none are included'),
     );
     expect(fileOf(document, 'README.md')).toContain(
-      'turns firewall rules off, so none are included',
+      'Firewall rules are turned off in the design, so none are included',
     );
     expect(fileOf(document, 'hosts/master-1/install.sh')).not.toMatch(/k8s-ha|nft/);
   });

@@ -152,13 +152,13 @@ it('names the host of a broken connection during kubeadm init, and goes on there
   hosts.happen('master-1/breaks');
   const broken = hosts.setup();
   expect(broken.status).toBe(1);
-  expect(broken.said).toMatch(/^ +\d+:\d\d {2}master-1: kubeadm creates the cluster/m);
+  expect(broken.said).toMatch(/^ +\d+:\d\d {2}master-1: Creating the cluster/m);
   expect(broken.said).toMatch(
-    /connection has failed, but works again\.\nStep \d+ has failed on master-1\.\nThe whole output.*\n.*go on with/,
+    /connection failed, but is working again now\.\nStep \d+ has failed on master-1\.\nThe full output.*\n.*go on with/,
   );
   const { status, said } = hosts.setup();
   expect({ status, said }).toEqual({ status: 0, said });
-  expect(said).not.toMatch(/lb-1: The files|kubeadm creates the cluster/);
+  expect(said).not.toMatch(/lb-1: The files|Creating the cluster/);
   expect(said).toContain('worker-1,worker-2');
 });
 

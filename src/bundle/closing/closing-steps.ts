@@ -13,12 +13,12 @@ import { dnsScript, labelScript } from './closing-files.ts';
 const texts = localizedTexts({
   ready: 'Wait until the nodes are Ready.',
   labels:
-    'Label the nodes with their zones and regions. The script reports a different label that it did not set, and keeps it.',
-  dns: 'Spread CoreDNS over hosts and zones. Otherwise one failure can leave pods without name lookups for minutes.',
+    'Label the nodes with their zones and regions. If a node already has a different label that the script did not set, the script reports it and leaves it unchanged.',
+  dns: 'Spread CoreDNS across hosts and zones. Otherwise a single failure can leave pods without name resolution for minutes.',
   isSpread:
-    'CoreDNS runs on two hosts and in two labelled zones, if the cluster has them. No label is due.',
+    'CoreDNS is running on two hosts and in two labelled zones, if the cluster has that many. No labels are left to set.',
   notSpread:
-    'If a pod of CoreDNS does not start, `kubectl -n kube-system describe pods -l k8s-app=kube-dns` shows why.',
+    'If a CoreDNS pod does not start, `kubectl -n kube-system describe pods -l k8s-app=kube-dns` shows why.',
 });
 
 /** How the operator reaches the cluster of one installer. Both functions return a command line. */

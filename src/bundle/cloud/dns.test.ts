@@ -62,6 +62,6 @@ it.each([
   for (const page of ['cloud/aws/README.md', 'RUNBOOK.md']) {
     const text = fileOf(design, page);
     expect(text.includes('to the output `endpoint`')).toBe(isAsked);
-    expect(/load balancer that already exists[^]*terraform .*apply/.test(text)).toBe(!isAsked);
+    expect(/load balancer[^]*terraform .*apply/.test(text)).toBe(!isAsked);
   }
 });

@@ -8,9 +8,9 @@ import { timeToLiveOf } from '../../design/model/load-balancing/dns-settings.ts'
 export const zoneFile = 'dns/api.zone';
 
 const texts = localizedTexts({
-  name: 'DNS endpoint “{endpoint}” has no records, because the API endpoint is not a DNS name. Enter the DNS name of the API in Hosts.',
+  name: 'DNS endpoint “{endpoint}” has no records, because the API endpoint is not a DNS name. Enter the API’s DNS name in the Hosts panel.',
   addresses:
-    'DNS endpoint “{endpoint}” has no records, because no connected host has a valid address. Connect one.',
+    'DNS endpoint “{endpoint}” has no records, because it is not connected to any host with a valid address. Connect it to one.',
 });
 
 /** `dns/api.zone`: records of a DNS endpoint, in the form of a zone file (RFC 1035, section 5). */

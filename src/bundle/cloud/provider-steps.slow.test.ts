@@ -82,7 +82,7 @@ it.each(['', 'k8s.corp.test', 'k8s-api.example.internal'])(
   'asks for the DNS record whatever name the load balancer has: “%s”',
   (address) => {
     expect(fileOf(designIn('gcp', 'k3s', 3, { address }), 'README.md')).toContain(
-      'Make `k8s.corp.test` resolve to the name or address that your provider has given',
+      'Point `k8s.corp.test` to the name or address that your provider assigned to',
     );
   },
 );

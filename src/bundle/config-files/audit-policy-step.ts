@@ -10,9 +10,10 @@ import { sshToHost, stepOnComputer, type ConfigStep } from './placed-steps.ts';
 
 const texts = localizedTexts({
   share:
-    'Give the cluster’s audit policy, {file}, to each master that has none. Otherwise, the next step would give that master Quorate’s policy. No existing policy changes.',
-  shared: 'The commands should print nothing, also if no master has a policy yet.',
-  notShared: 'If a master cannot be reached, fix that and repeat this step before you copy.',
+    'Copy the cluster’s audit policy, {file}, to each master that does not have one. Otherwise, the next step would install Quorate’s policy on that master. Existing policies are not changed.',
+  shared: 'The commands should print nothing, even if none of the masters has a policy yet.',
+  notShared:
+    'If a master is unreachable, fix the connection and repeat this step before you copy the files.',
 });
 
 export const hostsWithAuditPolicy = (

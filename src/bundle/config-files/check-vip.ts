@@ -11,14 +11,14 @@ import { balancerNames, balancerServicesOn, keepalivedVips } from './balancer-st
 import { sshCommand, stepOnComputer, type ConfigStep } from './placed-steps.ts';
 
 const texts = localizedTexts({
-  title: 'Check that one load balancer holds the VIP',
-  ask: 'Ask the load balancers for their state. The script changes nothing.',
+  title: 'Check that exactly one load balancer holds the VIP',
+  ask: 'Check the state of the load balancers. This script is read-only.',
   expected:
-    'After {seconds} seconds, you should see this. It does not matter which host holds the VIP.',
+    'After {seconds} seconds, you should see the following output. It does not matter which host holds the VIP.',
   several:
-    'If several hosts hold the VIP, they cannot hear each other. Allow VRRP (IP protocol 112) between them.',
+    'If more than one host holds the VIP, they are not receiving each other’s VRRP advertisements. Allow VRRP (IP protocol 112) between them.',
   notReady:
-    'If a host is `not ready`, it could not take over. Check that {programs} is running there, and read `journalctl -u keepalived`.',
+    'A host that is `not ready` would be unable to take over. Check that {programs} is running on it, and see `journalctl -u keepalived`.',
 });
 
 const scriptPath = 'tools/check-vip.sh';

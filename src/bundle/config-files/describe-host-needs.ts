@@ -16,20 +16,20 @@ import { needsOfHost } from '../checks/select-host-requirements.ts';
 
 const texts = localizedTexts({
   needs: '**On {hosts},** you need {needs}.',
-  programs: '**On a minimal system,** install any of these programs that it lacks: {programs}.',
+  programs: '**On a minimal install,** add any of these tools that are missing: {programs}.',
   everyHost: 'every host',
   masters: 'masters',
   workers: 'workers',
   members: 'etcd members',
   balancers: 'load balancers',
-  address: 'its address from the design',
+  address: 'the address assigned in the design',
   clock: 'a synchronised clock',
   cpus: 'at least {count} CPUs',
   memory: 'at least {size} MiB of memory',
   cgroups: 'cgroup v2',
   modules: 'the kernel modules {modules} (on RHEL 10 and its derivatives, run {command})',
-  ports: 'free ports for its roles',
-  disk: 'a disk for etcd with an average write time below 10 ms',
+  ports: 'the required ports to be free',
+  disk: 'an etcd disk with an average write latency below 10 ms',
 });
 
 /** The words for each need. A need has none if “Config files” does not have it, or names it elsewhere. */

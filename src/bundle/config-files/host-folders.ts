@@ -13,14 +13,14 @@ import { externalMembersWithFiles } from './external-etcd-steps.ts';
 
 const texts = localizedTexts({
   folders:
-    'Each host has a folder in `hosts/` that mirrors its file system. For example, {source} becomes {path} on {host}.',
+    'Each host has a directory under `hosts/` that mirrors its file system. For example, {source} becomes {path} on {host}.',
   final:
     'The files already contain the design’s names and addresses, so you do not need to edit them.',
   noSecret: 'They contain no secrets.',
-  draft: 'The files are not ready until you have entered the missing values and exported again.',
-  edited: '**A step changes the following files on their hosts:**',
-  password: '{file} on {hosts} gets the VRRP password. Do not copy this file again.',
-  learner: '{file} on {hosts} gets the values of a learner. Do not copy this file again.',
+  draft: 'The files are not ready to use until you enter the missing values and export again.',
+  edited: '**The steps below modify these files on the hosts:**',
+  password: 'The VRRP password is added to {file} on {hosts}. Do not copy this file again.',
+  learner: 'The learner’s settings are added to {file} on {hosts}. Do not copy this file again.',
   firstStart:
     '{file} on {hosts} is replaced for the first start. Do not copy this file again until the other servers have joined.',
 });

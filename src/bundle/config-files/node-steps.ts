@@ -10,25 +10,25 @@ import { hostsScriptPath } from './hosts-script.ts';
 import { stepsOnHosts, type ConfigStep } from './placed-steps.ts';
 
 const texts = localizedTexts({
-  apiTitle: 'Let the nodes find the API without DNS',
+  apiTitle: 'Add the API endpoint to /etc/hosts',
   apiName:
-    'Add {name} and the names of the hosts to `/etc/hosts`. **Do not skip this step, even if your DNS has these names.** Without it, a DNS outage can cut the nodes off from the API.',
-  namesTitle: 'Let the nodes find each other without DNS',
-  names: 'Add the names of the hosts to `/etc/hosts`.',
+    'Add {name} and the hostnames to `/etc/hosts`. **Do not skip this step, even if these names are in DNS.** Without it, a DNS outage can cut the nodes off from the API.',
+  namesTitle: 'Add the hostnames to /etc/hosts',
+  names: 'Add the hostnames to `/etc/hosts`, so that the nodes can find each other without DNS.',
   updated:
     'The output should end with `/etc/hosts is up to date`. The script backs up the file, and writes only between the lines `# BEGIN quorate` and `# END quorate`, so keep your own entries outside them. It also updates cloud-init’s templates, if there are any, so that the names survive a reboot.',
   otherAddress:
-    'If the script finds a missing marker, or another address for {name}, it changes nothing and tells you what to fix.',
-  noMarker: 'If the script finds a missing marker, it changes nothing and tells you what to fix.',
+    'If a marker is missing, or {name} already has a different address, the script changes nothing and tells you what to fix.',
+  noMarker: 'If a marker is missing, the script changes nothing and tells you what to fix.',
   hidden:
-    'If the output ends with a list of entries instead, these entries can hide the new addresses. Remove or correct them in `/etc/hosts`, and run the script again.',
+    'If the output ends with a list of entries instead, those entries may shadow the new addresses. Remove or correct them in `/etc/hosts`, and run the script again.',
   runtimeTitle: 'Prepare the container runtime',
   runtime:
     'Load the kernel settings, and restart containerd with its new config. The third line checks that containerd will use the systemd cgroup driver, as the kubelet does.',
   version:
-    'You should see `SystemdCgroup = true`, and then a version report that names `containerd`.',
+    'You should see `SystemdCgroup = true`, followed by version output that mentions `containerd`.',
   noCgroup:
-    'If the output stops before `SystemdCgroup = true` without an error message, a file in {folder} overrides that setting. Fix the file before you restart containerd. If `crictl` fails, read `journalctl -u containerd`, and check the same folder.',
+    'If the output stops before `SystemdCgroup = true` without an error message, a file in {folder} is overriding that setting. Fix the file before you restart containerd. If `crictl` fails, check `journalctl -u containerd` and the files in the same directory.',
 });
 
 export function prepareNodesSteps(

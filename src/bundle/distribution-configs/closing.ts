@@ -22,14 +22,15 @@ const texts = localizedTexts({
   helmHere:
     'Install Helm on your computer, and check that {plugin} {version} supports your Kubernetes version. Then install the pod network.',
   ready:
-    'kubectl should list every node. Errors are normal while the nodes start, and the command tries again.',
+    'kubectl should list every node. Errors are normal while the nodes are starting, and the command retries automatically.',
   labelled:
     'kubectl should list each node that gets a new label. If the design has no zones or regions, there is nothing to label.',
-  otherLabel: 'If a node keeps another label or gets none, the script says what to do.',
+  otherLabel:
+    'If a node keeps a different label or does not get one, the script tells you what to do.',
   needsKubectl: 'You need kubectl on your computer.',
-  noPod: 'If a pod of CoreDNS does not start, {describe} shows why.',
+  noPod: 'If a CoreDNS pod does not start, {describe} shows why.',
   checkTitle: 'Check the result',
-  check: 'Compare the labels and the CoreDNS pods with the design. The commands change nothing.',
+  check: 'Compare the labels and the CoreDNS pods with the design. These commands are read-only.',
   differs:
     'If a label is wrong, or the pods share a node or a zone, repeat the previous two steps.',
 });
@@ -39,11 +40,11 @@ const texts = localizedTexts({
  * `docs/development/installers.md` has the sources.
  */
 export const dnsFacts = localizedTexts({
-  k3s: 'k3s starts with one CoreDNS pod, and `tools/spread-dns.sh` adds a second. The manifest of k3s spreads the pods and sets no number, so both stay after a restart or an upgrade.',
-  rke2: 'RKE2 keeps the CoreDNS pods on different hosts, also after an upgrade. Different zones are only preferred, so run `tools/spread-dns.sh` as above after an upgrade or an outage.',
+  k3s: 'k3s starts with one CoreDNS pod, and `tools/spread-dns.sh` adds a second. The k3s manifest spreads the pods and does not set a replica count, so both pods remain after a restart or an upgrade.',
+  rke2: 'RKE2 keeps the CoreDNS pods on different hosts, even after an upgrade. Spreading them across zones is only a preference, so run `tools/spread-dns.sh` as described above after an upgrade or an outage.',
   talos:
-    'The patches cannot declare the spread of CoreDNS. It outlasts a restart, but `talosctl upgrade-k8s` can undo it, so run `tools/spread-dns.sh` as above after each upgrade.',
-  k0s: 'k0s keeps the CoreDNS pods on different workers and prefers different zones, also after an upgrade. With only one worker, name lookups stop with that host.',
+    'The Talos patches cannot configure how the CoreDNS pods are spread. The spread survives a restart, but `talosctl upgrade-k8s` can undo it, so run `tools/spread-dns.sh` as described above after each upgrade.',
+  k0s: 'k0s keeps the CoreDNS pods on different workers, preferably in different zones, even after an upgrade. If there is only one worker, losing it takes cluster DNS down.',
 });
 
 /** Where the operator runs kubectl and Helm. */

@@ -20,13 +20,13 @@ import { talosFiles, talosHostPatchPath } from './talos.ts';
 import { distributionLimitNotes } from './limits.ts';
 
 const texts = localizedTexts({
-  address:
-    'The files for {installer} need a valid IP address for “{host}”. Enter its first address.',
-  noEtcd: 'The files for {installer} need masters and their etcd. Add them to the design.',
+  address: 'The {installer} files need a valid IP address for “{host}”. Enter its first address.',
+  noEtcd:
+    'The {installer} files cannot be generated without masters and etcd. Add them to the design.',
   datastore:
-    'Quorate writes the files for {installer} only for a cluster with etcd. Set up the datastore and the nodes yourself.',
+    'Quorate generates {installer} files only for clusters that use etcd. Set up the datastore and the nodes yourself.',
   outside:
-    'This design needs an etcd outside {installer}, for which Quorate writes no files. Use a stacked etcd on the masters, or set up etcd and the nodes yourself.',
+    'This design needs etcd to run outside {installer}, and Quorate does not generate files for that setup. Use stacked etcd on the masters, or set up etcd and the nodes yourself.',
 });
 
 const rancherDistribution = (id: RancherId): Distribution => ({

@@ -8,9 +8,10 @@ import { localizedTexts } from '../../design/model/message.ts';
 
 const texts = localizedTexts({
   title: 'Check the hosts',
-  check: 'In this folder, check that the hosts meet the requirements. The script changes nothing.',
+  check:
+    'From this directory, check that the hosts meet the requirements. This script is read-only.',
   expected: 'You should see `ready` for each host.',
-  ifFails: 'Otherwise, the script names each problem. Fix them, and run it again.',
+  ifFails: 'Otherwise, the script lists the problems. Fix them, and run it again.',
 });
 
 /** The README step that runs `checks/hosts.sh`. Empty if the bundle lacks that script. */
@@ -25,7 +26,9 @@ export function hostCheckSteps(
 }
 
 function describeLoginFor({ site, index }: ExportContext): Inline {
-  const noSsh = { en: 'This concerns only the load balancers, because Talos has no ssh.' };
+  const noSsh = {
+    en: 'This applies only to the load balancers, because Talos does not support SSH.',
+  };
   const login = describeLogin(site.access);
   return index.topology.cluster.installer === 'talos' ? joinWithSpaces(login, noSsh) : login;
 }

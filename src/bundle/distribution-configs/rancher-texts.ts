@@ -7,11 +7,11 @@ import { rancherUnit, type RancherId, type RancherMode } from './rancher.ts';
 export const rancherTexts = localizedTexts({
   prepareTitle: 'Prepare the nodes',
   noError: 'The commands should finish without an error.',
-  noLogin: 'If ssh fails, fix the login, and repeat this step before you continue.',
+  noLogin: 'If SSH fails, fix the login problem, and repeat this step before you continue.',
   started:
     'The commands should finish without an error, and {status} on the host should show that the service is running.',
   notStarted:
-    'Otherwise, read the message and {log} there. If a download or a wait has failed, check the host’s DNS and firewalls.',
+    'Otherwise, check the error message and {log} on that host. If a download failed or a wait timed out, check the host’s DNS and firewalls.',
 });
 
 export function rancherStartOutcome(id: RancherId, mode: RancherMode): StepOutcome {

@@ -15,9 +15,9 @@ import { rancherFolder, rancherUnit, type RancherId, type RancherMode } from './
 
 const texts = localizedTexts({
   noTokens:
-    'This design counts as a running cluster, so the commands never create tokens. If no server is left, put those from your backup into `private/token` and `private/agent-token`. If the cluster is not installed yet, set `checks.running` to `false` in the design.',
+    'This design is marked as an existing cluster, so the commands never create tokens. If no server is left, restore `private/token` and `private/agent-token` from your backup. If the cluster is not installed yet, set `checks.running` to `false` in the design.',
   dataDir:
-    'The imported configs set `data-dir`, whose value the design does not have. Fill in that folder, in each shell that runs the following commands. A server without the key uses {usual}.',
+    'The imported configs set `data-dir`, but the design does not store its value. Fill in that directory in each shell where you run the following commands. Servers that do not set this key use {usual}.',
 });
 
 export const dataDirVariable = 'data_dir';

@@ -39,7 +39,7 @@ describe('game day drills', () => {
   });
 
   it('warn that the node of a stopped API server becomes NotReady', () => {
-    expect(text).toContain('its node becomes NotReady after about a minute');
+    expect(text).toContain('that node becomes NotReady after about a minute');
   });
 
   it('say how to return a VIP that does not move back', () => {

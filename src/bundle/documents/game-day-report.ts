@@ -40,10 +40,10 @@ const mostDrills = 60;
 const texts = localizedTexts({
   title: 'Game day',
   intro:
-    'Run one drill at a time, easiest first. If a row names several, one of them is enough. Keep the client running in a second window, and wait until everything is healthy before the next drill. The times follow from the timeouts in this bundle’s configs. They are upper limits, unless the row adds a delay of unknown length.',
+    'Run one drill at a time, easiest first. If a row lists several names, you only need to test one of them. Keep the client running in a second window, and wait until everything is healthy before the next drill. The recovery times are calculated from the timeouts in this bundle’s configs. They are upper limits, unless the row mentions an additional delay of unknown length.',
   client: 'Client: `while sleep 0.5; do kubectl get --raw /readyz || date; done`',
   stays:
-    '{endpoint} stays where a drill moved it (nopreempt), but the times below assume that {host} holds it. Move it back after each drill: run `systemctl restart keepalived` on the host that holds it.',
+    '{endpoint} does not fail back after a drill (nopreempt), but the times below assume that {host} holds it. Move it back after each drill by running `systemctl restart keepalived` on the host that currently holds it.',
   programs: 'Processes',
   hosts: 'Hosts',
   zones: 'Failure domains',
@@ -55,14 +55,14 @@ const texts = localizedTexts({
   atOnce: 'immediately',
   powerOff: 'cut its power or network',
   powerOn: 'start it again',
-  allOff: 'cut the power of all its hosts at once',
-  cutOff: 'disconnect its network, with all hosts still running',
+  allOff: 'cut power to all of its hosts at once',
+  cutOff: 'disconnect its network, but leave all hosts running',
   join: 'reconnect it',
   program: '{name}: {program}',
   host: '{name}',
   lost: '{name} lost',
   isolated: '{name} isolated',
-  more: 'And {count} similar drills.',
+  more: 'Similar drills not listed: {count}.',
 });
 
 interface Drill {

@@ -8,7 +8,7 @@ import type { SaidVerdict } from '../../verdict/statement/statement.ts';
 import type { BundleFile } from '../exporter.ts';
 import { fileAt } from '../files.ts';
 
-const texts = localizedTexts({ alternative: 'The hosts of the cluster and their connections' });
+const texts = localizedTexts({ alternative: 'The cluster’s hosts and their connections' });
 
 const path = 'docs/picture.svg';
 

@@ -29,29 +29,29 @@ export const mirrorPage = 'what-to-mirror.md';
 const texts = localizedTexts({
   title: 'What to mirror',
   intro:
-    'The installation downloads the following. If a source cannot be reached, mirror it, enter the mirror in the setting that its row names, and export again.',
+    'The installation downloads the items below. If a source is not reachable, mirror it, enter the mirror in the setting shown in its row, and export again.',
   check: '{check} tests the sources from every host.',
   proxy:
-    'The hosts use the HTTP proxy {proxy}, except for the proxy exceptions of the design. They ignore a proxy in their own environment.',
+    'The hosts use the HTTP proxy {proxy}, except for the design’s proxy exceptions. They ignore any proxy set in their own environment.',
   noProxy:
-    'The design has no HTTP proxy, so the hosts connect directly. They ignore a proxy in their own environment.',
+    'The design has no HTTP proxy, so the hosts connect directly. They ignore any proxy set in their own environment.',
   names: { en: 'Names', as: 'of downloads' },
   by: 'Downloaded by',
   from: { en: 'From', as: 'source of a download' },
-  setting: 'Setting for a mirror',
+  setting: 'Mirror setting',
   proof: 'Verified with',
   what: 'Download',
   ownSources: 'the host’s own apt or dnf sources',
   sourceFile:
-    'On the nodes, put the source of the Kubernetes packages into {apt} or {dnf}, because the plan of an upgrade edits that file.',
-  architecture: '{arch} is `amd64` or `arm64`, as the host requires.',
-  copy: 'This command copies the images to {registry}, except those of a Helm chart. It needs Internet access, kubeadm {version} and `skopeo`. If the registry requires it, log in first with `skopeo login`.',
+    'On the nodes, define the Kubernetes package repository in {apt} or {dnf}, because upgrade plans edit that file.',
+  architecture: '{arch} is `amd64` or `arm64`, depending on the host.',
+  copy: 'This command copies the images to {registry}, except for those used by a Helm chart. It needs internet access, kubeadm {version} and `skopeo`. If the registry requires it, log in first with `skopeo login`.',
 });
 
 const downloaders: Readonly<Record<Downloader, Localized>> = {
   hosts: { en: 'all hosts' },
   nodes: { en: 'masters and workers' },
-  etcd: { en: 'hosts of external etcd' },
+  etcd: { en: 'external etcd hosts' },
   masters: { en: 'masters' },
   operator: { en: 'your own machine' },
 };

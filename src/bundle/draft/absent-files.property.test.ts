@@ -94,13 +94,13 @@ describe('files that cannot be written for lack of data', () => {
         expect.stringContaining('has no valid IP address. Enter its first address'),
       ]);
       expect(reason(`hosts/etcd-1/${file}`)).toEqual([
-        expect.stringContaining('Enter a first address for: etcd-2'),
+        expect.stringContaining('Enter an IP address as the first address of: etcd-2'),
       ]);
     }
     expect(reason('pki/gen-certs.sh')).toHaveLength(2);
     // A note appears once, even if it applies to several files.
     const whole = notes.filter(({ message }) =>
-      message.text.en.includes('every member needs the address of all others'),
+      message.text.en.includes('every member needs the addresses of all the others'),
     );
     expect(whole).toHaveLength(1);
     expect(whole[0]?.paths).toContain('hosts/etcd-3/install.sh');

@@ -67,7 +67,7 @@ it('gives load balancers the VIP that the verdict takes as likely, but keeps the
   const { file, chosen } = bundleOf(listed);
   expect(file('keepalived.conf')).toContain('192.0.2.10');
   expect(chosen).toContain('The load balancers share a VIP.');
-  expect(file('README.md')).not.toMatch(/Survives any one host\.$/m);
+  expect(file('README.md')).not.toMatch(/Survives the loss of any one host\.$/m);
   expect(file('README.md')).toContain(printedVerdict(listed));
 });
 

@@ -10,8 +10,9 @@ const texts = localizedTexts({
   value: { en: '{name}: {value}', as: 'chosen' },
   none: 'none',
   foreign: 'the provider’s name is missing',
-  taken: 'Another location has the node label of {name} too, so neither gets it.',
-  enter: 'Enter them in Hosts, or with a command such as {command}.',
+  taken:
+    '{name} has the same node label as another location, so the label is not applied to either.',
+  enter: 'Enter them in Quorate’s Hosts panel, or with a command such as {command}.',
 });
 
 /** A line for the list of a draft, such as “Interface of lb-1: eth0”. */

@@ -16,11 +16,10 @@ import type { ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 
 const texts = localizedTexts({
-  ignored: 'The files for {installer} ignore these settings of the design: {settings}.',
-  ofHosts: 'The files for {installer} ignore the setting “{setting}” of {hosts}.',
-  ofMany:
-    'The files for {installer} ignore the setting “{setting}” of {count} hosts, such as {hosts}.',
-  alwaysOn: '{installer} always turns on these settings, whatever the design says: {settings}.',
+  ignored: 'The {installer} files ignore these design settings: {settings}.',
+  ofHosts: 'The {installer} files ignore the “{setting}” setting on {hosts}.',
+  ofMany: 'The {installer} files ignore the “{setting}” setting on {count} hosts, such as {hosts}.',
+  alwaysOn: '{installer} always enables these settings, regardless of the design: {settings}.',
 });
 
 const alwaysOn: Readonly<Partial<Record<InstallerId, readonly string[]>>> = {

@@ -82,7 +82,7 @@ export function omittedHostMessage(at: SiteHost, list: string): Message {
 export function duplicateRoleMessage(at: SiteHost, name: string): Message {
   return message(
     {
-      en: 'Host “{host}” has several components of the same kind, so nothing is written for “{component}”. Move it to its own host.',
+      en: 'Host “{host}” has several components of the same kind, so no config is generated for “{component}”. Move it to its own host.',
     },
     { host: at.host.name, component: name },
   );

@@ -9,9 +9,9 @@ import type { ReadmeStep } from '../documents/readme-step.ts';
 const texts = localizedTexts({
   title: 'What you must set up yourself',
   intro:
-    'These files do not build the following, so the cluster is not as designed until you do. Quorate has not tested these steps.',
-  stepTitle: 'Set up what these files leave out',
-  step: '**Your own task**, which no later step checks:',
+    'These files do not set up the following, so the cluster will not match the design until you do. Quorate has not tested these steps.',
+  stepTitle: 'Set up what these files do not cover',
+  step: '**Do this manually** (no later step checks it):',
 });
 
 /** A step by hand for each part of the design that the files for its installer do not build. */

@@ -173,9 +173,9 @@ describe('gen-certs.sh', () => {
     const document = withExternalEtcd({ certificateDays: 730, certificateRenewal: true }).build();
     const readme = fileOf(document, 'pki/README.md');
     expect(readme).toContain('valid for 730 days');
-    expect(readme).toContain('a job does this automatically');
+    expect(readme).toContain('a job renews these certificates automatically');
     expect(fileOf(withExternalEtcd().build(), 'pki/README.md')).not.toContain(
-      'does this automatically',
+      'renews these certificates automatically',
     );
   });
 
@@ -199,7 +199,7 @@ describe('backups', () => {
     );
     expect(fileOf(document, 'RUNBOOK.md')).toContain('copies them to `s3://backups/etcd`.');
     const stacked = topology().stacked(3).build();
-    expect(fileOf(stacked, 'RUNBOOK.md')).toContain('in the design: `backup.example.internal`.');
+    expect(fileOf(stacked, 'RUNBOOK.md')).toContain('is `backup.example.internal`.');
     const silent = withExternalEtcd({ backupTarget: ' ' }).build();
     expect(fileOf(silent, 'hosts/etcd-1/usr/local/sbin/etcd-backup.sh')).not.toContain(
       'Backup target',

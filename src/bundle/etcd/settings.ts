@@ -29,7 +29,7 @@ export function etcdSettingNotes(cluster: EtcdCluster): Message[] {
     notes.push(
       message(
         {
-          en: 'etcd cluster “{cluster}”: etcd rejects a heartbeat of {heartbeat} ms with an election timeout of {election} ms. 100 and 1000 are used.',
+          en: 'etcd cluster “{cluster}”: etcd rejects a heartbeat of {heartbeat} ms with an election timeout of {election} ms. The files use 100 ms and 1000 ms instead.',
         },
         {
           cluster: cluster.name,

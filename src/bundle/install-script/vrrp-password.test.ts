@@ -110,7 +110,7 @@ it('is required for VRRP 2 with authentication, also in the runbook', () => {
     );
   expect(files(2).get('hosts/lb-1/install.sh')).toContain(vrrpPasswordFile);
   expect(files(2).get('hosts/master-1/install.sh')).not.toContain(vrrpPasswordFile);
-  expect(files(2).get('RUNBOOK.md')).toContain('make a VRRP password');
+  expect(files(2).get('RUNBOOK.md')).toContain('generate a VRRP password');
   expect(files(3).get('hosts/lb-1/install.sh')).not.toContain(vrrpPasswordFile);
   const script = files(2).get('hosts/lb-1/install.sh') ?? '';
   expect(script).toMatch(/^add_vrrp_password \w[^]*^check_keepalived/m);

@@ -70,7 +70,7 @@ it('orders a TCP check and the further port from the network team', () => {
     topology().stacked(3).externalLoadBalancer(),
   )('network-team.md');
   expect(page).toContain('The nodes also need `tcp/9345`');
-  expect(page).toContain('Do not check `/readyz`');
+  expect(page).toContain('Do not use `/readyz`');
   expect(page).not.toContain('GET /readyz');
 });
 

@@ -26,44 +26,44 @@ import { closingTexts } from '../closing/readme-texts.ts';
 /** The computer on which each installer runs. */
 const computers = localizedTexts({
   kubespray:
-    'Run all commands in this folder, on a computer with git, kubectl and Python 3.11 to 3.13.',
+    'Run all commands from this directory, on a computer with git, kubectl and Python 3.11 to 3.13.',
   kubekey:
-    'Run all commands in this folder, as root on a Linux computer with curl, sudo and kubectl.',
+    'Run all commands from this directory, as root on a Linux computer with curl, sudo and kubectl.',
   kubeasz:
-    'Run all commands in this folder, as root on a separate Linux host with curl and kubectl. **kubeasz installs Docker on that host, and replaces its `/root/.kube/config`.** The nodes pull their images from `tcp/5000` of that host, so keep the host. Open that port too, which the table lacks because the host is not in the design.',
+    'Run all commands from this directory, as root on a separate Linux host with curl and kubectl. **kubeasz installs Docker on that host, and overwrites its `/root/.kube/config`.** The nodes pull their images from that host on `tcp/5000`, so keep the host running and open that port too. The port is not in the connections table, because the host is not in the design.',
 });
 
 const texts = localizedTexts({
-  login: '`./on` runs a command on hosts as root. Use it to check the login.',
+  login: '`./on` runs a command on hosts as root. Use it to check that you can log in.',
   loginTitle: 'Check that you can log in to the hosts',
   loggedIn: 'Each host should print its name.',
-  noLogin: 'Otherwise, check that host’s address in the design, and your ssh key.',
+  noLogin: 'Otherwise, check that host’s address in the design, and your SSH key.',
   prepareTitle: 'Prepare the installer',
   hasFile: 'The commands should finish without an error, and {file} should exist.',
-  stopped: 'After an error, fix the cause, and continue at the line that has failed.',
-  installed: '{installer} should finish without a failed host. This can take a long time.',
+  stopped: 'If you see an error, fix the cause, and continue from the line that failed.',
+  installed: '{installer} should finish with no failed hosts. This can take a long time.',
   notInstalled:
-    'Otherwise, its output names the task and the host that have failed. Fix the cause, and see the documentation of {installer} on how to continue.',
+    'Otherwise, the output shows which task failed on which host. Fix the cause, and see the {installer} documentation for how to continue.',
   needsRoot:
-    'kubeasz itself logs in to every host as root, with the key in `/root/.ssh`, whatever ssh user the design has.',
+    'kubeasz itself logs in to every host as root, with the key in `/root/.ssh`, regardless of the SSH user in the design.',
   getKubespray:
     'Get Kubespray {release} and the version of Ansible that it needs. They go into `private/`, which git ignores, because Kubespray saves secrets next to its inventory.',
   copyInventory:
-    'Copy the whole inventory. Without its folder `group_vars`, Kubespray would ignore your API endpoint, your networks and the placement of etcd.',
+    'Copy the whole inventory. Without the `group_vars` directory, Kubespray would ignore your API endpoint, networks and etcd placement.',
   getKubekey:
-    'Get KubeKey {release}. On an Arm computer, replace `amd64` with `arm64`. Keep `private/`, which git ignores, because KubeKey saves the keys of the cluster there.',
+    'Get KubeKey {release}. On an Arm computer, replace `amd64` with `arm64`. Keep `private/`, because KubeKey saves the cluster’s keys there. That directory is ignored by git.',
   getKubeasz:
-    'Get kubeasz {release} with Kubernetes {version}, and start its container. First check that the image `easzlab/kubeasz-k8s-bin` has this version as a tag, and otherwise use the nearest one. `ezdown` sets up the registry mirror `docker.1ms.run`, unless you name another with `-m`.',
+    'Get kubeasz {release} with Kubernetes {version}, and start its container. First check that the `easzlab/kubeasz-k8s-bin` image has a tag for this version. If it does not, use the nearest version. `ezdown` sets up the registry mirror `docker.1ms.run`, unless you specify another one with `-m`.',
   configureKubeasz:
-    'Create the cluster’s folder. The commands copy the inventory into it, and write the Kubernetes version and the names for the API’s certificate into `config.yml`.',
+    'Create the cluster directory. The commands copy the inventory into it, and write the Kubernetes version and the names for the API server certificate into `config.yml`.',
   install: 'Install the cluster.',
-  names: 'The API’s certificate will also be valid for {names}.',
+  names: 'The API server certificate will also be valid for {names}.',
   kubeconfig:
     'Get the kubeconfig, and list the nodes through {url}. This file gives full access to the cluster.',
-  dns: '`tools/spread-dns.sh` keeps at least two CoreDNS pods on different hosts. A later run of {installer} can undo that, so repeat that step after each run.',
-  etcd: '{installer} chooses the version of etcd and the lifetime of its certificates.',
+  dns: '`tools/spread-dns.sh` keeps at least two CoreDNS pods on different hosts. Running {installer} again can undo this, so rerun the script after each run.',
+  etcd: '{installer} determines the etcd version and the lifetime of the etcd certificates.',
   tainted:
-    'The design has no worker, and {installer} runs no ordinary pods on the masters. Add workers, or remove the taint `node-role.kubernetes.io/control-plane`.',
+    'The design has no workers, and {installer} does not schedule ordinary pods on the masters. Add workers, or remove the `node-role.kubernetes.io/control-plane` taint.',
 });
 
 /** The step that says where the commands run, and checks the login. */

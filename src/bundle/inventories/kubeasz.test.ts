@@ -78,6 +78,6 @@ describe('kubeasz', () => {
     expect(kubeaszExportOf(six(3)).content).toBeUndefined();
     const mixed = kubeaszExportOf(six(1));
     expect(mixed.section('etcd')).toEqual(['10.0.0.12', '10.0.0.13']);
-    expect(mixed.notes[0]).toContain('host “{host}” is missing');
+    expect(mixed.notes[0]).toContain('host “{host}” is omitted');
   });
 });

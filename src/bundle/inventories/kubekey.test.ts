@@ -94,7 +94,7 @@ describe('kubekey', () => {
     expect(other.endpoint).toMatchObject({ kube_vip: { env: { port: '7443' } } });
     expect(other.readme).not.toContain('IPv6');
     const six = kubekeyExportOf(topology().stacked(3).kubeVip('fd00::100'));
-    expect(six.readme).toContain('refuses an IPv6 address');
+    expect(six.readme).toContain('rejects an IPv6 address');
     expect(kubekeyExportOf(topology().stacked(3)).endpoint).toEqual({
       host: 'api.example.internal',
       port: 6443,

@@ -5,11 +5,11 @@ import { uniqueNoteList } from '../runbook/left-out-section.ts';
 import type { Exporter } from '../exporter.ts';
 
 const texts = localizedTexts({
-  title: 'Limits of the files for installers',
+  title: 'Limitations of the installer files',
   intro:
-    'The files for installers do not contain everything in this design. Unless you add these points to the installer’s own settings, its cluster differs:',
+    'The installer files do not cover everything in this design. Unless you add the following to the installer’s own settings, the installed cluster will differ from the design:',
   steps:
-    'The load balancers, the DNS record, the certificate’s names and the zone labels can need further steps. The main `README.md` has these steps.',
+    'The load balancers, the DNS record, the certificate names and the zone labels may need additional steps, which are in the main `README.md`.',
 });
 
 /**
@@ -18,7 +18,7 @@ const texts = localizedTexts({
  */
 export const installerLimitsExporter: Exporter = {
   id: 'installer-limits',
-  title: { en: 'Limits of installers' },
+  title: { en: 'Installer limitations' },
   export: ({ language, header }, _written, { limits }) => {
     if (limits.length === 0) return { files: [], notes: [] };
     const content = printMarkdown(

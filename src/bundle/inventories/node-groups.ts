@@ -123,13 +123,13 @@ const texts = {
     en: 'Host “{host}” is missing from kubespray, kubekey and kubeasz, because it has no valid IP address. Enter its first address.',
   },
   learner: {
-    en: 'Learner “{member}” is missing, because an inventory cannot describe learners. Add it when the cluster is running.',
+    en: 'Learner “{member}” is omitted, because an inventory cannot describe learners. Add it once the cluster is running.',
   },
   otherCluster: {
-    en: 'etcd cluster “{cluster}” is missing, because an inventory has only one etcd cluster: that of the first master.',
+    en: 'etcd cluster “{cluster}” is omitted, because an inventory can contain only one etcd cluster: the one that the first master uses.',
   },
   options: {
-    en: 'Flags of etcd and versions of single nodes are not included. Set them with the installer’s own settings.',
+    en: 'etcd flags and per-node versions are not included. Set them in the installer’s own settings.',
   },
   release: {
     en: '{tool} {release} can install Kubernetes {known}, but not {version}. Use another version of {tool}, or change the Kubernetes version.',

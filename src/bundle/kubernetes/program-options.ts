@@ -74,12 +74,12 @@ export function controlPlaneFlagNotes(cluster: Cluster): Message[] {
 
 const texts = {
   events: {
-    en: 'The etcd for events is not part of the design. Set its addresses in the kube-apiserver flag etcd-servers-overrides.',
+    en: 'The etcd cluster for events is not part of the design. Set its addresses in the kube-apiserver flag etcd-servers-overrides.',
   },
   fileNeeded: {
-    en: 'The flag {option} of {program} needs {path}, which the bundle does not create. Put that file on every master before you run kubeadm.',
+    en: 'The {program} flag {option} needs {path}, which the bundle does not create. Put that file on every master before you run kubeadm.',
   },
   notMounted: {
-    en: 'The flag {option} of {program} uses “{path}”, which is not a plain absolute path. It is not mounted, so the static pod cannot see the file.',
+    en: 'The {program} flag {option} uses “{path}”, which is not a plain absolute path. The path is not mounted, so the static pod cannot see the file.',
   },
 } as const;

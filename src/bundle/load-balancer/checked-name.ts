@@ -20,12 +20,12 @@ const texts = localizedTexts({
   name: 'Name',
   ttl: 'Time to live',
   answer: 'DNS response',
-  healthy: 'all healthy addresses, in changing order, so that clients can try the next one',
+  healthy: 'all healthy addresses, in rotating order, so that clients can try the next one',
   fallback: 'If no member is healthy',
-  all: 'all addresses. The installation needs the name before the first master runs.',
+  all: 'all addresses. The installation needs the name to resolve before the first master is running.',
   servers:
-    'Clients resolve the name for each new connection. Its DNS servers must run outside the cluster, and survive the loss of any one location.',
-  noPin: 'Do not write the name into `/etc/hosts`, because that hides the health checks.',
+    'Clients resolve the name for each new connection. The DNS servers for this name must run outside the cluster, and survive the loss of any one location.',
+  noPin: 'Do not add the name to `/etc/hosts`, because that bypasses the health checks.',
   pool: 'Pool',
   member: 'Member',
   address: 'Address',
@@ -34,15 +34,15 @@ const texts = localizedTexts({
   check: 'Health check',
   connection: 'none. A TCP connection is enough.',
   whyReadyz:
-    'A check of the port alone is not enough. A master without etcd still accepts connections, and so does a load balancer without a master.',
+    'A port check alone is not enough. A master that cannot reach etcd still accepts connections, and so does a load balancer that cannot reach any master.',
   whyTcp:
-    'Do not check `/readyz`. These API servers can answer 401 without credentials, and then every member counts as down.',
+    'Do not use `/readyz` for the health check. These API servers can return 401 to requests without credentials, which would mark every member as down.',
   firewalls: 'Firewalls',
-  allow: 'The health checks and all clients of the API must reach every member on {port}.',
+  allow: 'The health checks and all API clients must be able to reach every member on {port}.',
   tests: 'Tests',
-  testBefore: 'Before the installation, the name resolves to all addresses.',
+  testBefore: 'Before the installation, the name should resolve to all addresses.',
   testAfter:
-    'When the cluster runs, stop one member. Its address leaves the response, and returns when the member runs again.',
+    'Once the cluster is running, stop one member. Its address should disappear from the DNS response, and reappear when the member recovers.',
 });
 
 /** Returns the part of `network-team.md` that requests a DNS name with health checks (GSLB). */

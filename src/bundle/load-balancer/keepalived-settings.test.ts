@@ -70,7 +70,11 @@ describe('keepalived with settings', () => {
     expect(lines).toEqual(expect.arrayContaining(['version 2', 'strict_mode on', 'advert_int 1']));
     expect(lines.some((line) => /auth|preempt_delay|accept/.test(line))).toBe(false);
     const notes = [...notesOf(document), ...problemTexts(document)].join(' ');
-    for (const part of ['contains no password', 'does not support an interval', 'preempt delay']) {
+    for (const part of [
+      'contains no password',
+      'does not support an advertisement interval',
+      'preempt delay',
+    ]) {
       expect(notes).toContain(part);
     }
   });

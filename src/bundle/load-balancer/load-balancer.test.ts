@@ -160,7 +160,9 @@ describe('load balancer settings', () => {
       expect.arrayContaining(['worker_rlimit_nofile 4096;', 'proxy_timeout 90500ms;']),
     );
     expect(lines.join(' ')).toContain('worker_connections 2384;');
-    expect(problemTexts(document).join()).toContain('has no active checks and no metrics');
+    expect(problemTexts(document).join()).toContain(
+      'does not support active health checks or metrics',
+    );
   });
 
   it('can bind only the VIP, and allow metrics for any address', () => {
@@ -188,7 +190,7 @@ describe('load balancer settings', () => {
     );
     const none = topology().stacked(3).loadBalancers(2, { bindTo: 'vip' }).build();
     expect(linesOf(none, haproxyPath('lb-1'))).toContain('bind *:6443');
-    expect(problemTexts(none).join()).toContain('but has no VIP');
+    expect(problemTexts(none).join()).toContain('but does not have one');
   });
 
   it('stay TCP if the design says HTTP, with a note', () => {

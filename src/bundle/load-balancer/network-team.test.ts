@@ -21,7 +21,7 @@ describe('network-team.md', () => {
   it('says what is open, because the network team gets no other page', () => {
     const page = fileOf(bankDesign({ siteFailover: undefined }).build(), 'network-team.md');
     expect(page).toContain('These values are placeholders: `api.example.internal`');
-    expect(page).toContain('Not decided. The devices are in several sites.');
+    expect(page).toContain('Not decided yet. The devices are in several sites.');
   });
 
   it('has everything that the network team configures', () => {

@@ -104,6 +104,10 @@ describe('the proxy on each node', () => {
     design.links = [];
     const { notes, paths } = bundleOf(design);
     expect(paths.some((path) => path.includes('/node-proxy'))).toBe(false);
-    expect(notes).toContainEqual(expect.stringContaining('has no master with an address'));
+    expect(notes).toContainEqual(
+      expect.stringContaining(
+        'are missing, because it is not connected to any master that has an address',
+      ),
+    );
   });
 });

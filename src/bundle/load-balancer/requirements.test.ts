@@ -22,5 +22,5 @@ it('gives a request that kube-apiserver accepts, and a test that can pass', () =
   expect(page).toContain(
     String.raw`GET /readyz HTTP/1.1\r\nHost: kubernetes\r\nConnection: close\r\n\r\n`,
   );
-  expect(page).toContain('stays open for 25 minutes');
+  expect(page).toContain('should stay open for 25 minutes');
 });

@@ -41,23 +41,24 @@ const probeText = [
 const texts = localizedTexts({
   mode: 'Type',
   passThrough:
-    'TCP (layer 4). TLS passes through unchanged, because clients log in with certificates.',
+    'TCP (layer 4). TLS must pass through unchanged, because clients authenticate with certificates.',
   balancing: 'Balancing',
   leastConnections: 'least connections, without persistence',
   idle: 'Idle timeout',
   connect: 'Connect timeout',
   down: 'When a member is down',
   close:
-    'close its connections, so that clients move to another master. On F5, set “Action On Service Down” to “Reject”.',
+    'close its connections, so that clients reconnect to another master. On F5, set “Action On Service Down” to “Reject”.',
   request: 'Request',
   asText: '{request}, as text: {text}',
   expected: 'Expected status',
   login: 'Credentials',
-  noLogin: 'none. Do not verify the certificate, which the cluster’s own CA has signed.',
+  noLogin:
+    'none. Do not verify the server certificate, because it is signed by the cluster’s own CA.',
   interval: 'Interval',
-  timeout: 'Timeout of one check',
-  fall: 'Failed checks until a member is down',
-  rise: 'Successful checks until it is up again',
+  timeout: 'Timeout per check',
+  fall: 'Failed checks to mark a member down',
+  rise: 'Successful checks to mark it up again',
 });
 
 const readableDuration = (seconds: number): string =>

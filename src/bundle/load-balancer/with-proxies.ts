@@ -6,7 +6,7 @@ import { hasProxy } from '../../design/model/load-balancing/load-balancer-settin
 import { message, type Localized, type Message } from '../../design/model/message.ts';
 
 const replaced: Localized = {
-  en: 'keepalived runs without a proxy on {names}. The files add HAProxy there, on port {port}.',
+  en: 'keepalived runs without a proxy on {names}. These files add HAProxy there, on port {port}.',
 };
 
 /** The port that kubeadm's guide uses for a load balancer on a master. */

@@ -31,7 +31,7 @@ interface Alert {
 
 const texts = {
   voters: {
-    en: 'Prometheus: etcd cluster “{cluster}” has no alerts, because not every voter has an address that identifies its metrics.',
+    en: 'Prometheus: etcd cluster “{cluster}” has no alerts, because not every voting member has an address to identify its metrics.',
   },
 } as const;
 

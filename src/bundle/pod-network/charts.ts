@@ -54,7 +54,7 @@ export const pluginCharts: Readonly<Record<'cilium' | 'calico', PluginChart>> = 
 export function chartRegistryTask(cluster: Cluster, { path }: PluginChart): Message[] {
   const registry = registryForAllImages(cluster);
   const text = {
-    en: 'The chart takes its images from {source}. To use {registry}, copy them there, and enter it in {path} first.',
+    en: 'The chart pulls its images from {source}. To use {registry} instead, first copy the images there and enter that registry in {path}.',
   };
   return registry === undefined
     ? []

@@ -97,7 +97,7 @@ export function copyVrrpPassword(
     ];
   }
   return [
-    stepText({ en: 'It needs the same VRRP password as the others:' }),
+    stepText({ en: 'This host needs the same VRRP password as the other load balancers:' }),
     sendVrrpPassword(partner, at, printPasswordInUse),
   ];
 }
@@ -140,7 +140,7 @@ export function createVrrpPassword([first, ...others]: readonly SiteHost[]): (
   return [
     stepText(
       {
-        en: 'These commands make a VRRP password in `{file}` on {name}, and copy it to the other load balancers. To choose your own, save 1 to 8 letters or digits in that file first. The bundle contains no password.',
+        en: 'These commands generate a VRRP password in `{file}` on {name}, and copy it to the other load balancers. To choose your own, save 1 to 8 letters or digits in that file first. The bundle does not contain a password.',
       },
       { file, name: first.name },
     ),

@@ -81,7 +81,7 @@ it.each([
   expect(calls.join()).not.toMatch(/remove|delete/);
 });
 
-const quorum = 'etcd has lost its quorum';
+const quorum = 'etcd has lost quorum';
 const lost = 'master-1 master-2 master-4';
 
 it('restores the quorum on the remaining masters, and asks no lost one', () => {

@@ -100,14 +100,16 @@ export function lostHostPreamble(
     items: [
       stepText(
         second === undefined
-          ? { en: 'Enter the name of the lost host, and type all blocks in this shell:' }
+          ? {
+              en: 'Enter the name of the lost host. Run all the following blocks in the same shell:',
+            }
           : {
-              en: 'Enter the names of the lost host and of one that works, and type all blocks in this shell:',
+              en: 'Enter the names of the lost host and a healthy host. Run all the following blocks in the same shell:',
             },
       ),
       shellVariablesBlock({ lost: first.name, ...(second && { through: second.name }) }),
       stepText({
-        en: 'This fails for a wrong name, or if the lost host still runs. Go on only if it passes:',
+        en: 'This check fails if a name is wrong or the lost host is still running. Continue only if it passes:',
       }),
       stepCommands(
         hostVariableCheck('lost', hosts, variablesOf),

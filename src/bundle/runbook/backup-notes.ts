@@ -8,17 +8,17 @@ import { keyCopy, usesEncryptionKeys } from '../shell/encryption.ts';
 const texts = localizedTexts({
   daily: 'Every day, a timer saves a snapshot to `/var/backups/etcd` on each member’s host.',
   install:
-    'Snapshots stay on {hosts} until you install the script that copies them to {target}. Run this in the bundle’s folder, also with new credentials and after you add or reinstall a member: {command}',
+    'Snapshots stay on {hosts} until you install the script that copies them to {target}. Run this command in the bundle directory, and again whenever you change the credentials or add or reinstall a member: {command}',
   write:
-    'Snapshots stay on {hosts} until you write the executable script `/etc/etcd/backup-copy` there, which gets a snapshot as `$1`. The bundle brings that script if the backup target is a mounted folder, `user@host:path` or `s3://bucket/path`. For an NFS share, mount it and name its folder.',
+    'Snapshots stay on {hosts} until you create an executable script there, `/etc/etcd/backup-copy`, which receives the snapshot’s path as `$1`. The bundle includes this script if the backup target is a mounted directory, `user@host:path` or `s3://bucket/path`. For an NFS share, mount it and specify the mount point.',
   target:
-    'Backup target of “{cluster}” in the design: {target}. The script must copy the snapshots there.',
-  folder: 'First mount that folder on each of these hosts.',
-  ssh: '`private/credentials` is a file with a private ssh key without a passphrase. The target’s folder must exist.',
-  s3: 'First install rclone on these hosts. `private/credentials` is a file with the lines `endpoint = URL`, `access_key_id = ID`, `secret_access_key = KEY` and, if needed, `region = NAME`.',
-  keys: 'A snapshot has every Secret, but no script copies the keys. For a restore on new hosts, keep {paths} of one master in a safe location.',
-  secretsKey: 'Also keep every `{copy}`, in which `setup.sh` saves the key for Secrets.',
-  authority: 'Also keep `pki/out` of this bundle, which has the key of etcd’s CA.',
+    'In the design, the backup target for “{cluster}” is {target}. The script must copy the snapshots there.',
+  folder: 'First mount that directory on each of these hosts.',
+  ssh: '`private/credentials` must be an SSH private key file without a passphrase. The target directory must already exist.',
+  s3: 'First install rclone on these hosts. `private/credentials` must be a file with the lines `endpoint = URL`, `access_key_id = ID`, `secret_access_key = KEY` and, if needed, `region = NAME`.',
+  keys: 'A snapshot contains every Secret, but the scripts do not back up the cluster’s private keys. To be able to restore on new hosts, keep a copy of {paths} from one master in a safe place.',
+  secretsKey: 'Also keep every `{copy}`, where `setup.sh` saves the encryption key for Secrets.',
+  authority: 'Also keep this bundle’s `pki/out`, which contains the etcd CA key.',
 });
 
 /** What the README, the runbook and the last lines of `setup.sh` say about backups. */

@@ -69,7 +69,7 @@ export const loadBalancerStep: MakeStep = (context, written) => {
         ? [stepCommands(...installInParallel(hosts))]
         : [
             stepText({
-              en: 'Install the host with the highest priority first, because it takes the VIP. Then wait until the others could have taken the VIP, too.',
+              en: 'Install the host with the highest priority first, because it takes the VIP. Then wait briefly, so that the check can detect whether another host also claims the VIP.',
             }),
             stepCommands(
               ...installOnHostCommands(holder),
@@ -108,7 +108,7 @@ function vipChecks(context: ExportContext, guarded: readonly SiteHost[]): StepIt
   if (vipWaitsForApi(context.index, guarded)) {
     return [
       stepText({
-        en: 'keepalived runs. Its check fails until a master runs, so the VIP may still be missing.',
+        en: 'keepalived is running. Its health check fails until a master is up, so the VIP may not be assigned yet.',
       }),
       stepCommands(onAll(guarded, 'systemctl is-active keepalived')),
     ];
@@ -152,10 +152,10 @@ export const failoverDrillStep: MakeStep = (context, written) => {
       stepText(
         returns
           ? {
-              en: 'Test a failover now, before the cluster is in use. The VIP leaves {holder} within {seconds} s. It returns when the load balancer is back.',
+              en: 'Test a failover now, before the cluster is in use. The VIP fails over from {holder} within {seconds} s, and moves back when that load balancer recovers.',
             }
           : {
-              en: 'Test a failover now, before the cluster is in use. The VIP leaves {holder} within {seconds} s.',
+              en: 'Test a failover now, before the cluster is in use. The VIP fails over from {holder} within {seconds} s.',
             },
         { holder: holder.name, seconds },
       ),

@@ -9,7 +9,7 @@ export const chapters = localizedTexts({
   backup: 'Backup',
   restore: 'Rehearse the restore',
   apiDown: 'The API does not respond',
-  quorumLost: 'etcd has lost its quorum',
+  quorumLost: 'etcd has lost quorum',
   etcdFull: 'etcd is full',
   replaceMaster: 'Replace a master',
   replaceMember: 'Replace an etcd member',

@@ -13,8 +13,8 @@ import { failureHint, stepCommands, stepReminder, stepText, type StepItem } from
 import { firstMaster, type MakeStep } from './step.ts';
 
 const texts = localizedTexts({
-  example: 'Labels of the nodes: {names}',
-  undo: 'The labels and the spread of CoreDNS stay, because volumes and workloads can depend on the labels.',
+  example: 'Node labels: {names}',
+  undo: 'The labels and the rules that spread out CoreDNS stay in place, because volumes and workloads may depend on the labels.',
 });
 
 const nodeCount = ({ site }: ExportContext): number =>

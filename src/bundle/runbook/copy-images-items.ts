@@ -26,7 +26,7 @@ export function copyImagesItems({ index, site }: ExportContext): StepItem[] {
   return [
     byHand(
       {
-        en: 'Copy the images to {registry}, unless it has them already. {page} lists them, and has the command.',
+        en: 'Copy the images to {registry}, unless they are already there. See {page} for the list of images and the command.',
       },
       { registry: inlineCode(registry), page: inlineCode(mirrorPage) },
       // Only a 404 fails the check. A registry that requires a token does not reveal its images, so

@@ -65,26 +65,26 @@ export const quorumLostStep: MakeStep = (context, written) => {
   const waitFor = (remote: string) => (at: SiteHost) => retryCommand(onHost(at, remote));
   return {
     title: chapters.quorumLost,
-    when: { en: 'most etcd members are down' },
+    when: { en: 'a majority of etcd members are down' },
     run: [
       stepText(
         {
-          en: 'Workloads keep running. etcd accepts writes again as soon as {quorum} of its {voters} members are up and can reach each other. Bring the hosts and the network back. If a member does not start on a host that runs, run `{restart}` there. Do not remove members or restore a snapshot.',
+          en: 'Workloads keep running. etcd accepts writes again as soon as {quorum} of its {voters} members are up and can reach each other. Bring the hosts and the network back up. If a host is up but its member does not start, run `{restart}` on that host. Do not remove members or restore a snapshot.',
         },
         { quorum, voters, restart: `systemctl restart ${stacked ? 'kubelet' : 'etcd'}` },
       ),
       stepText(
         {
-          en: '**Go on only if fewer than {quorum} members can be recovered.** The commands make a new cluster from the data that is left. Keep the lost hosts switched off. If one of them returned, it would serve old data.',
+          en: '**Continue only if fewer than {quorum} members can be recovered.** The following commands build a new cluster from the remaining data. Keep the lost hosts powered off. If one of them came back, it would serve stale data.',
         },
         { quorum },
       ),
       stepText({
-        en: 'Enter the names of all lost hosts and of a member that remains, and type all blocks in this shell:',
+        en: 'Enter the names of all lost hosts and one surviving member. Run all the following blocks in the same shell:',
       }),
       shellVariablesBlock({ lost: lost.join(' '), through: last.name }),
       stepText({
-        en: 'The remaining members can differ. This prints the raft index of each one. It fails if etcd works, or if `through` is not the one with the highest number, which has the newest data:',
+        en: 'The surviving members may not all have the same data. This block prints each member’s Raft index: the highest index has the newest data. It fails if etcd is healthy, or if `through` is not the member with the highest index:',
       }),
       stepCommands(
         `left=$( ${onSurvivors(() => 'printf "%s " "$host"')} )`,
@@ -95,7 +95,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
       ),
       stepText(
         {
-          en: 'Copy the database of that member. Writes that it had not received yet are lost, also confirmed ones. If no member is left, copy the newest snapshot from your backup to `{file}` instead.',
+          en: 'Copy that member’s database. Any writes that it had not yet received are lost, even acknowledged ones. If no member survived, copy the newest snapshot from your backup to `{file}` instead.',
         },
         { file: chosenSnapshot },
       ),
@@ -112,7 +112,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
         : externalRecoveryItems(context, written, through)),
     ],
     check: [
-      stepText({ en: 'etcd is healthy, and the API server of every remaining master is ready.' }),
+      stepText({ en: 'etcd is healthy, and the API server on every remaining master is ready.' }),
       stepCommands(
         onHost(through, isRestored(etcdFolderOf(through, stacked))),
         stacked
@@ -125,7 +125,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
     undo: [
       stepText(
         {
-          en: 'A restore keeps the previous data next to the new data. {restore} explains how to go back.',
+          en: 'A restore keeps the previous data next to the new data. {restore} explains how to roll back.',
         },
         { restore: chapters.restore },
       ),
@@ -138,7 +138,7 @@ function deleteLostNodesItems(masters: OnHosts): StepItem[] {
   const deleteNodes = `${kubectl} delete node --ignore-not-found $lost`;
   return [
     stepText({
-      en: 'Delete the nodes of the lost hosts that you entered. Otherwise their pods, such as those of CoreDNS, start elsewhere only after five minutes or more:',
+      en: 'Delete the Node objects of the lost hosts that you entered. Otherwise it takes five minutes or more to reschedule their pods, such as CoreDNS:',
     }),
     stepCommands(`[ -z "$lost" ] || ${masters((at) => retryCommand(onHost(at, deleteNodes)))}`),
   ];
@@ -147,12 +147,12 @@ function deleteLostNodesItems(masters: OnHosts): StepItem[] {
 function stackedRecoveryItems(remaining: OnHosts): StepItem[] {
   return [
     stepText({
-      en: 'Restore it on the remaining masters. The commands first ask each of them, and stop nothing if one is not ready:',
+      en: 'Restore the database on the remaining masters. The commands check each master first, and do not stop anything unless all of them are ready:',
     }),
     restoreStackedEtcd(remaining, '$left'),
     ...deleteLostNodesItems(remaining),
     stepText(
-      { en: 'Then replace each lost master: {replace}.' },
+      { en: 'Finally, replace each lost master: {replace}.' },
       { replace: chapters.replaceMaster },
     ),
   ];
@@ -173,13 +173,13 @@ function externalRecoveryItems(
       ? []
       : [
           stepText({
-            en: 'Stop every kube-apiserver. Otherwise the new members, which are still empty, could become the cluster, and the kubelets would stop all pods.',
+            en: 'Stop every kube-apiserver. Otherwise the new members, which are still empty, could form a cluster of their own, and the kubelets would stop all pods.',
           }),
           stepCommands(...stopAllApiServers(masters)),
         ]),
     ...reissueEtcdCertItems(context, through),
     stepText({
-      en: 'Then set up new hosts with the names and addresses of the lost members. Their ssh keys are new:',
+      en: 'Set up new hosts with the names and addresses of the lost members. They will have new SSH host keys:',
     }),
     stepCommands(
       onLostHosts(hosts, (at) =>
@@ -187,7 +187,7 @@ function externalRecoveryItems(
       ),
     ),
     stepText({
-      en: 'Copy the database to all members, and restore it. The commands first ask every host, and stop nothing if one is not ready:',
+      en: 'Copy the database to all members, and restore it. The commands check every host first, and do not stop anything unless all of them are ready:',
     }),
     stepCommands(distributeSnapshot(through, chosenSnapshot, onMembers)),
     restoreExternalEtcd(onMembers, masters),
@@ -217,11 +217,11 @@ export const etcdFullStep: MakeStep = (context) => {
     when: { en: 'objects can be read, but not changed (“database space exceeded”)' },
     run: [
       stepText({
-        en: 'The database has reached its size limit, so etcd rejects all writes. Enter the hosts of members that are down, if any, and of one that works. Type all blocks in this shell:',
+        en: 'The database has reached its size limit, so etcd rejects all writes. Enter the hosts of any members that are down, and the host of one running member. Run all the following blocks in the same shell:',
       }),
       shellVariablesBlock({ lost: '', through: first.name }),
       stepText({
-        en: 'Delete the old versions of all objects, and free their space on one member after the other. Each member does not respond for some seconds. Then etcd accepts writes again.',
+        en: 'Compact the database to delete old revisions of all objects, then defragment one member at a time to free the space. Each member stops responding for a few seconds. After that, etcd accepts writes again.',
       }),
       withEtcdctl(
         through,
@@ -233,7 +233,7 @@ export const etcdFullStep: MakeStep = (context) => {
         'etcd_ctl alarm disarm',
       ),
       stepText({
-        en: 'Find out what fills the database, or this happens again. These are the kinds with the most objects:',
+        en: 'Find out what is filling the database, or this will happen again. This command lists the resource types with the most objects:',
       }),
       withEtcdctl(
         through,
@@ -241,7 +241,7 @@ export const etcdFullStep: MakeStep = (context) => {
       ),
       stepText(
         {
-          en: 'Delete what is not needed. If the cluster needs all of it, raise “{quota}” in the design, and let Quorate plan the change.',
+          en: 'Delete any objects that you do not need. If the cluster needs all of them, raise “{quota}” in the design and let Quorate plan the change.',
         },
         { quota: { en: 'Database quota' } },
       ),
@@ -255,6 +255,6 @@ export const etcdFullStep: MakeStep = (context) => {
         onSurvivingHosts(hosts, (at) => onHost(at, memberIsHealthy)),
       ),
     ],
-    undo: [stepText({ en: 'Not needed. Only old versions of the objects were deleted.' })],
+    undo: [stepText({ en: 'Not needed. Only old revisions of the objects were deleted.' })],
   };
 };

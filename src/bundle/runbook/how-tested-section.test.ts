@@ -49,12 +49,14 @@ describe('tested versions in the README', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
     expect(
       howTestedText(design.cluster({ kubernetesVersion: '1.35.2', podNetwork: 'cilium' })),
-    ).toContain('never run with the following parts of your design: Kubernetes 1.35, Cilium.');
+    ).toContain(
+      'not been tested in the lab with the following parts of your design: Kubernetes 1.35, Cilium.',
+    );
   });
 
   it('count no installation from the README as one by setup.sh', () => {
     const design = topology().stacked(3).loadBalancers(2, { software: 'nginx' }).vip('10.0.0.100');
-    expect(howTestedText(design)).toMatch(/never run with .*NGINX/);
+    expect(howTestedText(design)).toMatch(/not been tested in the lab with .*NGINX/);
   });
 
   it('are in the README, except for an empty design', () => {

@@ -12,7 +12,7 @@ import { absentFiles, noteTextKey } from '../draft/notes.ts';
 
 const texts = {
   leftOut: { en: 'Missing files' },
-  open: { en: 'Open points' },
+  open: { en: 'Open issues' },
   leftOutIntro: {
     en: 'These files are missing because the design is incomplete, or because the file format does not support a setting. Everything else is complete.',
   },

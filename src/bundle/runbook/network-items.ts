@@ -48,7 +48,7 @@ function openFirewallItems(index: TopologyIndex): StepItem[] {
     return [
       stepText(
         {
-          en: 'The firewall for “{name}” must allow this traffic between the hosts of this design: {list}.',
+          en: 'The firewall for “{name}” must allow the following traffic between the hosts in this design: {list}.',
         },
         { name, list },
       ),
@@ -103,7 +103,7 @@ export function balancerChecks(context: ExportContext): StepItem[] {
   const accepts = balancerConnectCheck(context);
   return [
     stepText({
-      en: 'The masters can connect to the load balancer. It has no healthy member until the first master runs. If yours refuses connections until then, go on without this check.',
+      en: 'The masters can connect to the load balancer. It has no healthy backends until the first master is running. If your load balancer refuses connections until then, skip this check.',
     }),
     ...(accepts === undefined ? [] : [accepts]),
   ];

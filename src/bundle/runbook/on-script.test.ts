@@ -117,7 +117,7 @@ it('stops at the first host that fails, unless it asks each', () => {
 it.each([255, 142, 0])('names the setting if the login of root ends with %i', (status) => {
   expect(runShellLine(`FORCED=${status} ./on lb-1 --login`)).toMatchObject({
     status: 1,
-    stderr: expect.stringMatching(/^The login as root fails on lb-1\..*cluster\.sshUser/s),
+    stderr: expect.stringMatching(/^Cannot log in as root on lb-1\..*cluster\.sshUser/s),
   });
 });
 

@@ -22,11 +22,11 @@ export const loginExporter: Exporter = {
 export function describeLogin(access: Access): Message {
   return isRoot(access)
     ? message({
-        en: 'Your ssh key must let you log in to every host as root. If the hosts refuse root, as many system images do, set “ssh user” (`cluster.sshUser`) in the design, and export again.',
+        en: 'You must be able to log in to every host as root with your SSH key. If root login is disabled, as it is in many OS images, set “SSH user” (`cluster.sshUser`) in the design and export again.',
       })
     : message(
         {
-          en: 'Your ssh key must let you log in to every host as {user}, and sudo must not ask for a password there.',
+          en: 'You must be able to log in to every host as {user} with your SSH key, and that user needs passwordless sudo.',
         },
         { user: inlineCode(access.user) },
       );

@@ -45,7 +45,7 @@ chmod +x "$bin/kubeadm"`;
 
 it('warns that a master whose API server is stopped becomes NotReady', () => {
   const [, drill = ''] = runbook.split(': Drill\n');
-  expect(drill.split('\n## ')[0]).toContain('its node becomes NotReady after about a minute');
+  expect(drill.split('\n## ')[0]).toContain('that node becomes NotReady after about a minute');
 });
 
 it('mentions private keys on this machine only if the bundle creates some', () => {

@@ -34,7 +34,7 @@ export const backupStep: MakeStep = (context, written) => {
     ],
     check: [
       stepText({
-        en: 'Each host has a snapshot, its timer runs, and its last backup has not failed.',
+        en: 'Each host has a snapshot, its timer is active, and its last backup did not fail.',
       }),
       stepCommands(
         onAll(hosts, 'ls -l /var/backups/etcd/etcd-*.db && systemctl is-active etcd-backup.timer'),
@@ -53,7 +53,7 @@ export const backupStep: MakeStep = (context, written) => {
 
 /** Warns of a side effect of the drill that stops a kube-apiserver. */
 export const nodeOfStoppedMaster: Localized = {
-  en: 'While kube-apiserver is stopped on a master, its node becomes NotReady after about a minute, because the kubelet uses only this API server. By default, its pods move five minutes later.',
+  en: 'If kube-apiserver is stopped on a master, that node becomes NotReady after about a minute, because its kubelet uses only that API server. By default, the node’s pods are evicted five minutes later.',
 };
 
 /** A failover drill: stops one component of each kind and compares the result with the design. */
@@ -75,7 +75,7 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
     rehearsal: true,
     run: [
       stepText({
-        en: 'Run one drill at a time, easiest first, with `kubectl get --raw /readyz` in a loop next to it. Compare the result with Quorate’s prediction, and wait until everything is healthy before the next drill.',
+        en: 'Run one drill at a time, easiest first, while `kubectl get --raw /readyz` runs in a loop in another terminal. Compare the result with Quorate’s prediction, and wait until everything is healthy before the next drill.',
       }),
       ...(balancer === undefined
         ? []
@@ -97,7 +97,7 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
         : []),
       stepText(nodeOfStoppedMaster),
       stepText({
-        en: 'Then stop a whole host, and a whole zone if the design should survive that.',
+        en: 'Next, shut down a whole host. If the design should survive the loss of a zone, shut down a whole zone too.',
       }),
     ],
     check: [
@@ -111,7 +111,7 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
       ),
     ],
     undo: [
-      stepText({ en: 'Each command restarts what it stopped. If one was interrupted:' }),
+      stepText({ en: 'Each command restarts what it stopped. If a command was interrupted, run:' }),
       stepCommands(
         ...(balancer === undefined ? [] : [onHost(balancer, 'systemctl start keepalived')]),
         onHost(master, `[ ! -e ${stoppedManifests}/kube-apiserver.yaml ] || ${startMaster}`),

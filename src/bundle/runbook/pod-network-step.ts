@@ -23,7 +23,7 @@ export const podNetworkStep: MakeStep = (context, written) => {
     role: 'network',
     run: installCniItems(at, context),
     check: [
-      stepText({ en: 'The node is Ready, and CoreDNS runs, which needs the pod network.' }),
+      stepText({ en: 'The node is Ready, and CoreDNS, which needs the pod network, is running.' }),
       stepCommands(
         ...[
           `wait --for=condition=Ready --timeout=10s node/${at.name}`,
@@ -48,7 +48,7 @@ function removeCniItems(at: SiteHost, { index, site }: ExportContext): StepItem[
   }
   return [
     stepText({
-      en: 'This removes the network plugin. No new pod gets a network until you install one again.',
+      en: 'This removes the network plugin. New pods will have no networking until you install a plugin again.',
     }),
     stepCommands(
       `${manifest} | ${onHost(at, `${kubectl} delete --ignore-not-found -f -`)}`,
@@ -71,7 +71,7 @@ function installCniItems(at: SiteHost, { index, site }: ExportContext): StepItem
               en: 'Install Flannel. It needs UDP port 8472 between all nodes. If you need network policies, choose Cilium or Calico in the design instead.',
             }
           : {
-              en: 'This installs the network plugin of the design. Its manifest must have the pod network in `init.yaml`, and images that the hosts can pull.',
+              en: 'This installs the network plugin specified in the design. Its manifest must use the same pod CIDR as `init.yaml`, and images that the hosts can pull.',
             },
       ),
       stepCommands(`${manifest} | ${onHost(at, `${kubectl} apply -f -`)}`),
@@ -88,7 +88,7 @@ function installCniItems(at: SiteHost, { index, site }: ExportContext): StepItem
     const line = `${onHost(named, downloadCommand(install(adminKubeconfig), usesHttpProxy(cluster)))} <${sh(path)}`;
     const step = byHand(
       {
-        en: 'Install Helm on {host}, and check that {plugin} {version} supports your Kubernetes version. Then run this command in the folder of this bundle: {line}',
+        en: 'Install Helm on {host}, and check that {plugin} {version} supports your Kubernetes version. Then run this command in the bundle directory: {line}',
       },
       {
         host: at.name,
@@ -104,7 +104,7 @@ function installCniItems(at: SiteHost, { index, site }: ExportContext): StepItem
   return [
     byHand(
       {
-        en: 'The design leaves the network plugin to you. Install it now, with the pod network in `init.yaml`, because the next steps wait until the nodes are Ready.',
+        en: 'The design leaves the network plugin to you. Install it now, with the pod CIDR from `init.yaml`, because the next steps wait until the nodes are Ready.',
       },
       undefined,
       isReady,

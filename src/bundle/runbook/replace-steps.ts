@@ -38,7 +38,7 @@ import { chapters } from './chapters.ts';
 function replacementHostItems(at: SiteHost): StepItem[] {
   return [
     stepText({
-      en: 'Set up a new host with the same name and address. Its ssh key is new, so this machine must forget the old one first. Otherwise ssh refuses to connect:',
+      en: 'Set up a new host with the same name and address. It will have a new SSH host key, so first remove the old key from this machine. Otherwise SSH refuses to connect:',
     }),
     stepCommands(forgetSshHostKey(at)),
   ];
@@ -90,7 +90,9 @@ export const replaceMasterStep: MakeStep = (context, written) => {
       ...(tookQuorum
         ? [
             stepText(
-              { en: 'With two etcd members, none can fail. First follow {quorumLost}.' },
+              {
+                en: 'With only two etcd members, losing one means losing quorum. First follow {quorumLost}.',
+              },
               { quorumLost: chapters.quorumLost },
             ),
           ]
@@ -107,7 +109,7 @@ export const replaceMasterStep: MakeStep = (context, written) => {
       stepText(
         stacked
           ? {
-              en: 'First remove the failed master from the cluster. Until its etcd member is removed, no other member may fail. If you restored etcd without this member, it is already gone.',
+              en: 'First remove the failed master from the cluster. Until its etcd member is removed, make sure that no other member goes down. If you restored etcd without this member, the member is already gone.',
             }
           : { en: 'First remove the failed master from the cluster:' },
       ),
@@ -144,7 +146,9 @@ export const replaceMemberStep: MakeStep = (context) => {
     when: { en: 'an etcd member is lost' },
     run: [
       ...start.items,
-      stepText({ en: 'Remove the failed member first, so that the quorum does not count it:' }),
+      stepText({
+        en: 'Remove the failed member first, so that it no longer counts towards quorum:',
+      }),
       removeMember(through, member),
       ...reissueEtcdCertItems(context, through.at),
       ...replacementHostItems(member.at),
@@ -188,7 +192,7 @@ export const replaceLoadBalancerStep: MakeStep = (context, written) => {
     run: [
       ...items,
       ...replacementHostItems(lost),
-      stepText({ en: 'It needs only its files:' }),
+      stepText({ en: 'The new host needs only its config files:' }),
       ...run,
     ],
     check,

@@ -165,7 +165,7 @@ describe('runbook for a running cluster', () => {
 
   it('restores the quorum first if the lost master was one of two', () => {
     const step = later(topology().stacked(2).build()).get('Replace a master') ?? '';
-    expect(step).toContain('First follow [etcd has lost its quorum](#etcd-has-lost-its-quorum)');
+    expect(step).toContain('First follow [etcd has lost quorum](#etcd-has-lost-its-quorum)');
     // After the restore, the failed member is no longer listed.
     expect(step).toContain('[ -z "$id" ] || retry etcd_ctl member remove');
   });
@@ -202,7 +202,7 @@ describe('runbook for a running cluster', () => {
     const external = later(topology().controlPlanes(3).externalEtcd(5).loadBalancers(2).build());
     expect([...external.keys()]).toEqual([
       'The API does not respond',
-      'etcd has lost its quorum',
+      'etcd has lost quorum',
       'etcd is full',
       'Replace a master',
       'Replace an etcd member',
@@ -211,7 +211,7 @@ describe('runbook for a running cluster', () => {
       'A kubelet’s certificate has expired',
       'Upgrade',
     ]);
-    expect(external.get('etcd has lost its quorum')).toContain('as soon as 3 of its 5 members');
+    expect(external.get('etcd has lost quorum')).toContain('as soon as 3 of its 5 members');
     expect([...later(topology().stacked(1).build()).keys()]).toEqual([
       'The API does not respond',
       'etcd is full',
@@ -263,9 +263,7 @@ describe('runbook for a running cluster', () => {
 
   it('says what to do if masters were lost together with members of an external etcd', () => {
     const step = (masters: number) =>
-      later(topology().controlPlanes(masters).externalEtcd(3).build()).get(
-        'etcd has lost its quorum',
-      );
+      later(topology().controlPlanes(masters).externalEtcd(3).build()).get('etcd has lost quorum');
     expect(step(2)).toMatch(/If masters are lost too, .*\[Replace a master\]/);
     expect(step(1)).not.toContain('Replace a master');
   });
@@ -323,7 +321,7 @@ describe('load balancer drill', () => {
 
   it('needs no manual return if the first host preempts', () => {
     const step = stepOf({ preempt: true });
-    expect(step).toContain('It returns when the load balancer is back.');
+    expect(step).toContain(', and moves back when that load balancer recovers.');
     expect(step).not.toContain('restart keepalived');
   });
 });

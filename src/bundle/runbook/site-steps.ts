@@ -27,7 +27,7 @@ export const preflightStep: MakeStep = (context) => {
     looks: true,
     run: [
       stepText({
-        en: 'All commands of this runbook run on your own machine, in the folder of this bundle. `./on HOST COMMAND` runs a command as root on a host.',
+        en: 'Run all the commands in this runbook on your own machine, from the bundle directory. `./on HOST COMMAND` runs a command as root on a host.',
       }),
       { text: describeLogin(site.access) },
       ...copyImagesItems(context),
@@ -35,12 +35,14 @@ export const preflightStep: MakeStep = (context) => {
     ],
     check: [
       ...zoneLabelChecks(context),
-      stepText({ en: 'Every host is “ready”. Otherwise the line says what is wrong.' }),
+      stepText({
+        en: 'Every host is reported as “ready”. If one is not, its line shows what is wrong.',
+      }),
       stepCommands(`sh ${hostChecksPath}`),
       ...(vips.length === 0
         ? []
         : [
-            stepText({ en: 'No device uses the VIP yet.' }),
+            stepText({ en: 'No device is using the VIP yet.' }),
             {
               ...stepCommands(...vips.map((vip) => onHost(holder, unusedAddressCheck(vip)))),
               only: 'no-vip-yet',
@@ -66,7 +68,11 @@ export const installPackagesStep: MakeStep = (context, written) => {
       installPackagesItems(context, hosts).filter((item) => place === 0 || 'commands' in item),
     ),
     check: [stepCommands(...groups.map((hosts) => runOnHosts(hosts, versions)))],
-    undo: [stepText({ en: 'Not needed. The programs do nothing until a host joins the cluster.' })],
+    undo: [
+      stepText({
+        en: 'Not needed. The installed software does nothing until a host joins the cluster.',
+      }),
+    ],
   };
 };
 

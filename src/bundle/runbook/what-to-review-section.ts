@@ -9,26 +9,26 @@ import { installationSteps } from './runbook.ts';
 const texts = localizedTexts({
   title: 'What to review',
   decisions:
-    'These files hold the decisions. Other hosts with the same role have the same files, with their own values, such as name and address.',
+    'These files contain the design decisions. Other hosts with the same role get the same files, differing only in values such as name and address.',
   changes:
-    'Each host’s `install.sh` lists the files, ports and services that change there. On masters and workers, `tools/packages.sh` also installs containerd and Kubernetes, and turns swap off. In the cluster, `tools/label-nodes.sh` sets the zone labels, and `tools/spread-dns.sh` changes where CoreDNS runs. `sh setup.sh --dry-run` prints the commands of a first installation.',
+    'Each host’s `install.sh` lists the files, ports and services that it changes. On masters and workers, `tools/packages.sh` also installs containerd and Kubernetes, and turns swap off. In the cluster, `tools/label-nodes.sh` sets the zone labels, and `tools/spread-dns.sh` changes where CoreDNS runs. `sh setup.sh --dry-run` prints the commands for a fresh installation.',
   replaces:
-    'If containerd’s `config.toml` lacks a needed setting, `install.sh` replaces the file, keeps a copy and restarts containerd. Before a later run adds a master, it replaces the ConfigMap `kubeadm-config` with the design’s settings.',
+    'If containerd’s `config.toml` is missing a required setting, `install.sh` replaces the file, keeps a copy and restarts containerd. When you later run `setup.sh` to add a master, it first replaces the `kubeadm-config` ConfigMap with the design’s settings.',
   outage:
-    'The rollback of the load balancers stops the API, and that of the pod network deletes each node’s CNI configs.',
+    'Rolling back the load balancers takes the API down. Rolling back the pod network deletes each node’s CNI configs.',
   reviewOnce:
-    'The logic is the same for every design, so review it once for each version of Quorate: `runner/`, and one copy of `install-functions.sh`.',
+    'The script logic is the same for every design, so you only need to review it once per Quorate version. Read `runner/` and one copy of `install-functions.sh`.',
   destroyTitle: 'What can destroy data',
   plainRun:
-    '`setup.sh` never changes a host with another cluster’s data. An ordinary run resets or removes a node only if that node was reinstalled or has failed to join, and only after you type “yes”.',
+    '`setup.sh` never changes a host that holds another cluster’s data. A normal run resets or removes a node only if that node was reinstalled or failed to join, and only after you type “yes”.',
   options:
-    'These options destroy data. Each first lists its effects, and asks for the cluster’s name.',
-  option: 'Option of setup.sh',
+    'These options destroy data. Each one first lists what it will do, and asks you to type the cluster’s name.',
+  option: 'setup.sh option',
   destroys: 'Destroys',
   reset:
     'The whole cluster: the etcd data, all pods, certificates and keys. Existing snapshots are kept.',
   others:
-    'The daily backup deletes local snapshots after {days} days. A restore loses all writes since its snapshot, and `setup.sh` never starts one. The commands in `RUNBOOK.md` lack the guards of the script.',
+    'The daily backup deletes local snapshots after {days} days. A restore loses all writes since its snapshot, and `setup.sh` never starts one. The commands in `RUNBOOK.md` do not have the script’s safety checks.',
 });
 
 const decisionFile =

@@ -73,14 +73,14 @@ it.each(await fc.sample(stories))('ends with one cluster or with the cause: %j',
     const input = /undo|reset|adopt/.test(flag) ? 'shop\n' : 'yes\nyes\n';
     if (at > 0 || !isInstalled) {
       const { said } = hosts.setup([flag, number].filter(Boolean), { input, calls });
-      if (said.includes('The login as root fails')) reached.interrupted += 1;
+      if (said.includes('Cannot log in as root')) reached.interrupted += 1;
     }
     for (const each of wiped) hosts.wipe(names[each % names.length] ?? '');
   }
   const obstacle = expectedStopReason(hosts);
   const { status, said } = hosts.setup([], { input: 'yes\nyes\n' });
   reached[obstacle === undefined ? 'finished' : 'stopped'] += 1;
-  expect(said).toContain(obstacle ?? 'Done, after');
+  expect(said).toContain(obstacle ?? 'Done in');
   expect({
     status,
     harm: hosts.read('harm'),

@@ -48,7 +48,7 @@ it('names a wrong address, and installs a design that was corrected halfway', ()
   const hosts = hostsWithHarmCheck(shopDesign(1, 0));
   hosts.happen('lb-2/off');
   expect(expectExitStatus(1, hosts.setup())).toContain(
-    'fails on lb-2. If a host does not respond, check that it runs, and that its address',
+    'on lb-2. If a host does not respond, check that it is running and that its address',
   );
   hosts.forget('lb-2/off');
   expectExitStatus(0, hosts.setup(['--to', setupStepNumber(hosts, 'Load balancers')]));
@@ -98,7 +98,7 @@ it('leaves an external etcd with data alone, also if no working master is left',
   const hosts = installedHosts(shopDesign(1, 0, true));
   expect(
     expectExitStatus(1, hosts.setup(['--undo', setupStepNumber(hosts, 'External')], named)),
-  ).toContain('needs this step');
+  ).toContain('depends on this step');
   hosts.wipe('etcd-1');
   expect(expectExitStatus(1, hosts.setup())).toContain('Replace an etcd member');
   for (const name of ['master-1', 'etcd-2']) hosts.wipe(name);
@@ -161,7 +161,7 @@ it('stops before any change that needs a plan, and prints its command', () => {
     );
   }
   expect(expectExitStatus(2, hosts.setup(['--reset'], named))).toContain(
-    'hosts that this design lacks',
+    'hosts that are not in this design',
   );
   expect(filesOnAllHosts(hosts)).toEqual(before);
   hosts.exportDesign(shopDesign(2, 1));

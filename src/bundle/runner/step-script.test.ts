@@ -99,13 +99,13 @@ it('repeats from a step, and never returns to the steps before it', () => {
 });
 
 it.each([
-  ['--from', '--from needs the number of a step'],
-  ['--from 7', '--from needs the number of a step'],
-  ['--from .', '--from needs the number of a step'],
-  ['--to 3', '--to needs the number of a step'],
+  ['--from', '--from needs a step'],
+  ['--from 7', '--from needs a step'],
+  ['--from .', '--from needs a step'],
+  ['--to 3', '--to needs a step'],
   ['--from 2 --to 1', 'Step 2 comes after step 1'],
-  ['--force', 'has no option --force'],
-  ['--reset', 'has no option --reset'],
+  ['--force', 'does not recognise the option --force'],
+  ['--reset', 'does not recognise the option --reset'],
   ['--undo 1 --dry-run', '--undo cannot be combined'],
   ['--undo 1 --check 1', '--undo cannot be combined'],
   ['--check 1 --from 1', '--check cannot be combined'],
@@ -158,7 +158,7 @@ it('waits until a person has done it, and not at all if it is done already', () 
 });
 
 it('asks before a step, and goes on only at “yes”', () => {
-  const confirm = verbatim('The API stops.');
+  const confirm = verbatim('The API goes down.');
   const run = writeStepScript(
     { confirm, run: [logCommand('a')] },
     { confirm, run: [logCommand('b')] },
@@ -166,12 +166,12 @@ it('asks before a step, and goes on only at “yes”', () => {
   for (const answer of ['', 'y\n']) expect(run([], answer)).toMatchObject({ status: 3, did: [] });
   const ran = run([], 'yes\nno\n');
   expect(ran).toMatchObject({ status: 3, did: ['a'] });
-  expect(ran.said).toContain('The API stops.');
+  expect(ran.said).toContain('The API goes down.');
   expect(run([], 'yes\n')).toMatchObject({ status: 0, did: ['b'] });
 });
 
 it('asks again before it goes on with a step that has failed', () => {
-  const confirm = verbatim('The API stops.');
+  const confirm = verbatim('The API goes down.');
   const run = writeStepScript({ confirm, run: [stepCommands('[ -e ready ]'), logCommand('a')] });
   expect(run([], 'yes\n').status).toBe(1);
   writeFileSync(pathInFolder('ready'), '');
@@ -209,12 +209,12 @@ it('gives advice at a failure, and shows results and reminders at the end', () =
   });
   expect(run().said).toMatch(/has failed\.\nLook at the disk\.\n(?!.*Store)/s);
   writeFileSync(pathInFolder('ready'), '');
-  expect(run().said).toMatch(/^Step 1: part 0\n3 nodes\nDone, after .*\n {2}- Store the key\.\n$/s);
+  expect(run().said).toMatch(/^Step 1: part 0\n3 nodes\nDone in .*\n {2}- Store the key\.\n$/s);
 });
 
 it('does not run twice at the same time', () => {
   const run = writeStepScript({ run: [commandsWithOutput('{ sh change.sh; echo "status $?"; }')] });
-  expect(run().said).toMatch(/Another change\.sh is running .*\nstatus 2\n/);
+  expect(run().said).toMatch(/Another change\.sh is already running .*\nstatus 2\n/);
 });
 
 it('speaks the language of the bundle', () => {
@@ -227,7 +227,7 @@ it('says how to go on after Ctrl+C', () => {
   const run = writeStepScript({ run: [logCommand('a'), interrupt, logCommand('b')] });
   const first = run();
   expect(first).toMatchObject({ status: 1, did: ['a'] });
-  expect(first.said).toContain('interrupted. Go on with: sh change.sh');
+  expect(first.said).toContain('interrupted. To resume, run: sh change.sh');
   writeFileSync(pathInFolder('ready'), '');
   expect(run()).toMatchObject({ status: 0, did: ['b'] });
 });

@@ -41,7 +41,7 @@ export function askToCopyImages(
     : kubeadmVersionArgument(release);
   return byHand(
     {
-      en: 'Copy the images of Kubernetes {release} to {registry}, unless it has them already. Run this on a machine with Internet access, `skopeo` and kubeadm of that version: {command}',
+      en: 'Copy the Kubernetes {release} images to {registry}, unless they are already there. Run this on a machine with Internet access, `skopeo` and the same version of kubeadm: {command}',
     },
     {
       release: inlineCode(release),

@@ -24,9 +24,9 @@ const hostLog = '/etc/quorate/snapshots.log';
 
 const texts = localizedTexts({
   attempts:
-    'Each attempt at this change saves a snapshot, and logs it in `{localLog}` and on the hosts of etcd. This lists the attempts on this cluster. The first line is the snapshot to go back to, and `by=` names the computer that has the file:',
+    'Each attempt at this change saves a snapshot, and logs it in `{localLog}` and on the etcd hosts. This command lists the attempts on this cluster. The first line is the snapshot to roll back to, and `by=` shows which computer has the file:',
   later:
-    'The snapshot of a later attempt has newer writes, but may have a part of the change too. Use it only if the earlier attempts changed nothing.',
+    'A snapshot from a later attempt contains newer writes, but may also contain part of the change. Use it only if the earlier attempts changed nothing.',
 });
 
 /** The etcd of a running cluster. */

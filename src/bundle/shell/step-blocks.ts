@@ -10,7 +10,7 @@ export const stepParts = {
 } as const satisfies Record<string, Localized>;
 
 export const howToFollowSteps: Localized = {
-  en: 'Run the steps in order. Continue only when a step’s checks pass. “Roll back” reverts only its own step.',
+  en: 'Run the steps in order. Continue only when a step’s checks pass. Each “Roll back” section reverts only its own step.',
 };
 
 /**

@@ -5,8 +5,8 @@ const texts = {
   api: { en: 'API available' },
   partial: { en: 'some API requests fail' },
   away: { en: 'API unavailable' },
-  etcd: { en: 'etcd {up} of {voters} up, quorum {quorum}, {spare} may fail' },
-  lost: { en: 'etcd {up} of {voters} up, quorum {quorum} lost' },
+  etcd: { en: 'etcd {up} of {voters} up, quorum {quorum}, can lose {spare}' },
+  lost: { en: 'etcd {up} of {voters} up, quorum lost ({quorum} needed)' },
   both: { en: '{members} · {api}' },
 } satisfies Record<string, Localized>;
 

@@ -6,7 +6,9 @@ import type { Host, Topology } from '../../design/model/topology.ts';
 // The note for a fault that an import found on a host. The plan assumes that fault in every step,
 // even if the target design lacks it.
 
-const staysFailed: Localized = { en: 'The plan counts this failure in every step. {fault}' };
+const staysFailed: Localized = {
+  en: 'Every step of the plan takes this failure into account. {fault}',
+};
 
 export function hostsWithFaults({ hosts }: Topology, dead: ReadonlySet<string>): readonly Host[] {
   return hosts.filter(({ id, faults = [] }) => faults.length > 0 && !dead.has(id));

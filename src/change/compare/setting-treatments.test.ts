@@ -58,7 +58,9 @@ it.each(Object.entries(others))('never ignores a change of %s', (key, value) => 
 
 it('keeps the authorities, and takes “off” for the same as nothing', () => {
   const { plan, obstacles } = planWithTexts(designWith(), designWith({ companyCa: true }));
-  expect(obstacles).toEqual([expect.stringContaining('The certificate authorities stay')]);
+  expect(obstacles).toEqual([
+    expect.stringContaining('The plan does not change the certificate authorities'),
+  ]);
   expect(plan.goal.cluster).not.toHaveProperty('companyCa');
   expect(planWithTexts(designWith(), designWith({ companyCa: false })).obstacles).toEqual([]);
 });

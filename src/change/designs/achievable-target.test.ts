@@ -9,9 +9,9 @@ it('skips what only a new cluster can have, says why, and plans the rest', () =>
   to.cluster.apiServerPort = 7443;
   const { titles, obstacles, plan } = planWithTexts(stackedDesign(3), to);
   expect(obstacles.map((each) => each.split(' ').slice(0, 4).join(' '))).toEqual([
-    'The pod network stays',
-    'The service network stays',
-    'The DNS domain stays',
+    'The pod network remains',
+    'The service network remains',
+    'The DNS domain remains',
     'kube-apiserver stays on port',
   ]);
   expect(titles.at(-1)).toBe('Add master master-5');
@@ -44,7 +44,7 @@ it('stops a plan whose steps would write an assumed value', () => {
     return design;
   };
   expect(planWithTexts(assumed(3), assumed(5)).obstacles).toEqual([
-    expect.stringMatching(/^There are no steps yet.*Service CIDR/),
+    expect.stringMatching(/^The plan has no steps yet.*Service CIDR/),
   ]);
   expect(planWithTexts(assumed(3), assumed(5)).plan.steps).toEqual([]);
   expect(planWithTexts(assumed(3), assumed(3)).obstacles).toEqual([]);
@@ -58,6 +58,6 @@ it('does not start etcd with another data folder, in either direction', () => {
     [moved, stackedDesign(3)],
   ] as const) {
     const { titles, obstacles } = planWithTexts(from, to);
-    expect([titles, obstacles]).toEqual([[], [expect.stringContaining('data of etcd stays')]]);
+    expect([titles, obstacles]).toEqual([[], [expect.stringContaining('etcd data stays')]]);
   }
 });

@@ -38,7 +38,9 @@ export function askFirewallPeers(draft: PlanDraft, design: Topology, at: SiteHos
   const peers = firewallPeersOf(draft, at);
   return [
     stepText(
-      { en: '{host} gets its firewall rules only if all of these hosts run theirs: {peers}.' },
+      {
+        en: 'The firewall rules are enabled on {host} only if they are already active on all of these hosts: {peers}.',
+      },
       { host: at.name, peers: peers.map(({ name }) => name) },
     ),
     stepCommands(`states=$(${onAll(peers, ask)})`, `echo "$states" | ${onHost(at, save)}`),

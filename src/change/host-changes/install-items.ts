@@ -14,14 +14,14 @@ import { isNewBalancerProgram, type PlannedHostChange } from './part-change.ts';
 import { balancerConfigPaths, isBalancerProgram } from './host-parts.ts';
 
 const texts = localizedTexts({
-  edit: 'If you wrote or extended the load balancer’s config on {host}, edit it yourself: add the lines with `+`, and remove those with `-`. Your sections may have other names. Give a new server the options of the others, such as `check`. install.sh then checks the config and reloads the program.',
+  edit: 'If you wrote or extended the load balancer config on {host}, edit it yourself: add the lines marked `+`, and remove those marked `-`. Your sections may have different names. Give any new server the same options as the others, such as `check`. install.sh then validates the config and reloads the load balancer.',
   settings:
-    'Keep a copy of your config for the rollback. Keep the order of the lines. Your config may lack a line with `-`, or have it in other words.',
+    'Save a copy of your config for the rollback. Keep the lines in the order shown. A line marked `-` may be missing from your config, or be written differently there.',
   defaultServer:
-    'Put `default-server` above the `server` lines, because it applies only to those below it. If you have such a line, replace its check options.',
+    'Put `default-server` above the `server` lines, because it applies only to the lines below it. If you already have such a line, replace its check options.',
   merge:
-    'If {host} has a config for {programs} that you wrote or extended, install.sh does not replace it. Bring it in line with the files in `{folder}` yourself.',
-  unmerge: 'If you edited the config for {programs} on {host} in this step, take your edit back.',
+    'If you wrote or extended the {programs} config on {host}, install.sh does not replace it. Update it yourself to match the files in `{folder}`.',
+  unmerge: 'If you edited the {programs} config on {host} in this step, revert your edit.',
 });
 
 /** Returns commands that upload a host's folder, and run its install.sh with `flag`. */

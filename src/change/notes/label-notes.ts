@@ -20,7 +20,7 @@ export function renamedLabelNotes(running: Topology, renamed: Topology): Message
   });
   if (names.length === 0) return [];
   const text = {
-    en: 'The plan does not relabel running nodes with {names}, because volumes can be bound to the old labels. The labelling step of a new bundle sets missing labels, and says how to change the others.',
+    en: 'The plan does not relabel running nodes with {names}, because volumes may be bound to the old labels. The labelling step in a newly exported bundle adds missing labels, and explains how to change existing ones.',
   };
   return [message(text, { names: [...new Set(names)] })];
 }
@@ -35,7 +35,7 @@ export function staleLabelNotes(running: Topology, goal: Topology): Message[] {
     );
   });
   const text = {
-    en: 'The target design has no unique node label for {names}, so a node that moves there keeps any label of its old location. Enter a label under “Hosts”, and make the plan again.',
+    en: 'The target design has no unique node label for {names}, so a node that moves there keeps any label from its old location. Enter a label under “Hosts”, then create the plan again.',
   };
   return names.length === 0 ? [] : [message(text, { names: [...new Set(names)] })];
 }

@@ -17,5 +17,5 @@ it('names none if hosts are away one at a time', () => {
   const to = stackedDesign(3);
   to.cluster.kubernetesVersion = '1.35.1';
   const [masters] = planWithTexts(stackedDesign(3), to, ['host-m2']).steps('upgrade-kubernetes');
-  expect(masters?.warnings).toEqual([expect.stringMatching(/^One host is down at a time/)]);
+  expect(masters?.warnings).toEqual([expect.stringMatching(/^Hosts go down one at a time/)]);
 });

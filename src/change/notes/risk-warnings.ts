@@ -8,18 +8,20 @@ const texts = {
     en: 'The API is unavailable during this step. Choose a time when nobody needs it. Workloads keep running.',
   },
   allMembers: {
-    en: 'etcd now has {voters} members and needs both. Go on in the same maintenance window, until it has another number of members.',
+    en: 'etcd now has {voters} members and needs both for quorum. Continue in the same maintenance window until it no longer has exactly two.',
   },
-  noMember: { en: 'During this step, no etcd member may fail. Start only when all are healthy.' },
+  noMember: {
+    en: 'During this step, etcd cannot tolerate the loss of any member. Start only when all members are healthy.',
+  },
   fewer: {
     en: 'During this step, etcd tolerates fewer failures than before or after the whole change.',
   },
   inTurns: {
-    en: 'One host is down at a time, and no other host may fail during that time. Start only when all are healthy.',
+    en: 'Hosts go down one at a time, and while one is down, the cluster cannot tolerate the loss of another. Start only when all hosts are healthy.',
   },
   critical: { en: 'During this step, the API depends on {hosts}.' },
   newHolder: {
-    en: '{hosts} can take the VIP {address} in this step, but Quorate’s config forwards only the API. If your load balancers serve more there, such as an ingress, first give the new one those sections. For HAProxy, install it on the new host, copy `/etc/haproxy/conf.d` and any `/etc/default/haproxy` there from a running load balancer, and restart it. For NGINX and keepalived, edit the new host’s configs in the `files-…` folders.',
+    en: '{hosts} can take over the VIP {address} in this step, but Quorate’s config forwards only API traffic. If your load balancers serve anything else on that address, such as an ingress, first add those config sections to the new load balancer. For HAProxy, install it on the new host, copy `/etc/haproxy/conf.d` and `/etc/default/haproxy` (if present) from a running load balancer, and restart it. For NGINX and keepalived, edit the new host’s configs in the `files-…` directories.',
   },
 } satisfies Record<string, Localized>;
 

@@ -6,15 +6,15 @@ import type { Host, Topology } from '../../design/model/topology.ts';
 
 const texts = localizedTexts({
   ofHost:
-    '{host} still has {address}, so the endpoint “{endpoint}” cannot start there. A plan renumbers only a host that is nothing but a load balancer, keeps its name and port, gets an unused address, and holds the old one as its first VIP. Otherwise, first plan the change with an unused address for the endpoint. When no host has {address} any longer, a second plan can give it to the endpoint.',
+    '{host} still has {address}, so the endpoint “{endpoint}” cannot start on that address. A plan can change a host’s address only if the host is a dedicated load balancer, keeps its name and port, moves to an unused address, and takes the old address as its first VIP. Otherwise, first run a plan that gives the endpoint an unused address. Once no host has {address}, a second plan can assign it to the endpoint.',
   ofEndpoint:
-    'The endpoint “{endpoint}” still has {address}, so commands for {host} could reach another host. Give {host} an unused address in the target design.',
+    'The endpoint “{endpoint}” still has {address}, so commands meant for {host} could reach the wrong host. Give {host} an unused address in the target design.',
   running:
-    '{host} and the endpoint “{endpoint}” both have {address} in the running design, so commands for {host} could reach another host. Enter the host’s own address there.',
+    '{host} and the endpoint “{endpoint}” both have {address} in the running design, so commands meant for {host} could reach the wrong host. Enter the host’s own address in that design.',
   target:
     '{host} and the endpoint “{endpoint}” both have {address} in the target design. Give one of them an unused address.',
   ofLostHost:
-    'The endpoint “{endpoint}” gets {address}, the address of the lost host {host}. If that host starts again, both answer there, and clients lose the API. Disconnect the host, or erase its disk.',
+    'The endpoint “{endpoint}” gets {address}, the address of the lost host {host}. If that host starts again, both respond at that address, and clients lose access to the API. Disconnect the host, or erase its disk.',
 });
 
 /**

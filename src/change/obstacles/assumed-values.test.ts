@@ -45,7 +45,9 @@ it('does not move clients away from a name that it made up', () => {
   const { plan, obstacles } = planWithTexts(running, target);
   expect(plan.steps).toEqual([]);
   expect(obstacles).toEqual([
-    expect.stringContaining('by which name or address the nodes reach the API now'),
+    expect.stringContaining(
+      'the running design does not specify which name or address the nodes use to reach the API',
+    ),
   ]);
 });
 

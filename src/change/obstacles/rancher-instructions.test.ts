@@ -102,7 +102,7 @@ describe.each(['k3s', 'rke2'] as const)('a plan for %s', (installer) => {
     }));
     const run = (to: Topology) => planWithTexts(three!, to).steps('add-master')[0]?.run;
     expect(run(withOnlyPlaceholders({ ...five!, hosts }, ['eth0']))).toMatch(
-      /interface of the VIP for master-4[^]*\$ sh tools/,
+      /interface for master-4[^]*\$ sh tools/,
     );
     expect(run(five!)).not.toContain('interface of the VIP');
   });

@@ -14,15 +14,16 @@ import { inlineCode } from '../../report/blocks/inline.ts';
 import type { PlanItem } from '../change-plan.ts';
 
 const texts = localizedTexts({
-  keys: 'On {hosts}, change these keys in {config}. If a file in `config.yaml.d` or a flag of the service sets a key, change it there.',
-  add: 'Add {value} to the list {key}, unless it is there.',
-  drop: 'Remove {value} from the list {key}.',
+  keys: 'On {hosts}, change these keys in {config}. If a key is set by a file in `config.yaml.d` or by a service flag, change it there.',
+  add: 'Add {value} to the {key} list, unless it is already there.',
+  drop: 'Remove {value} from the {key} list.',
   set: 'Set {key} to {value}.',
   unset: 'Remove {key}.',
-  files: 'On {hosts}, merge the new {paths} from “Config files” of the target design into yours.',
-  oldFiles: 'On {hosts}, remove the settings that the running design has in {paths}.',
+  files:
+    'On {hosts}, merge the new {paths} from the target design’s “Config files” into your existing files.',
+  oldFiles: 'On {hosts}, remove the running design’s settings from {paths}.',
   serverKeys:
-    'The two designs differ in {keys} of checks.serverKeys, which the plan does not change on the servers. A new server with other values may not be able to join.',
+    'The two designs have different values for {keys} in checks.serverKeys, and the plan does not change these keys on the servers. A new server with different values may not be able to join.',
 });
 
 /**

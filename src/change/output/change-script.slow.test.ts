@@ -16,7 +16,7 @@ it('keeps its progress and the new design on the masters, and is not done with a
   for (const folder of ['here', 'elsewhere']) hosts.unpack(folder, files);
   hosts.exportDesign(to);
   expectExitStatus(0, hosts.run('sh here/change.sh --to 2'));
-  expect(expectExitStatus(2, hosts.setup())).toContain('A plan has begun');
+  expect(expectExitStatus(2, hosts.setup())).toContain('A plan is in progress');
   expect(expectExitStatus(0, hosts.run('sh elsewhere/change.sh'))).toMatch(
     /^Step 2: .*\n.*nothing to do/,
   );
@@ -34,9 +34,11 @@ it('does not start from an outdated design, nor repeat itself after setup.sh', (
   hosts.unpack('outdated', planBundleFor(shopDesign(3, 2), shopDesign(3, 3)));
   for (const options of ['', '--from 2']) {
     const said = expectExitStatus(3, hosts.run(`echo yes | sh outdated/change.sh ${options}`));
-    expect(said).toMatch(/^This plan does not start from.*\n {4}worker-2\n/);
+    expect(said).toMatch(/^This plan’s starting design differs from.*\n {4}worker-2\n/);
     expect(said).not.toContain('Step');
-    expect(said).toContain('installed design is now in outdated/private/installed.topology.json');
+    expect(said).toContain(
+      'installed design has been saved to outdated/private/installed.topology.json',
+    );
   }
   expect(hosts.run('cat outdated/private/installed.topology.json').said).toContain('worker-1');
   hosts.unpack('right', planBundleFor(shopDesign(3, 1), shopDesign(3, 2)));
@@ -47,7 +49,7 @@ it('does not start from an outdated design, nor repeat itself after setup.sh', (
   hosts.exportDesign(shopDesign(3, 3));
   expectExitStatus(0, hosts.setup());
   expect(expectExitStatus(2, hosts.run('sh right/change.sh'))).toContain(
-    'Another change has followed',
+    'The cluster has had another change since',
   );
 });
 

@@ -52,7 +52,7 @@ export function changeScriptFiles(
   const groups = splitIntoBatches([...site.controlPlanes, ...site.workers]);
   const allReady = master && [
     failureHint({
-      en: 'At the end, every node of the target design must be Ready. If one is missing, repeat its step with `--from`.',
+      en: 'At the end, every node in the target design must be Ready. If one is missing, repeat its step with `--from`.',
     }),
     stepCommands(...groups.map((nodes) => waitForNodesReady(master, nodes))),
   ];

@@ -5,7 +5,7 @@ import type { ChangeStep } from '../change-plan.ts';
 
 const texts = localizedTexts({
   always: 'This step changes {hosts}.',
-  optional: 'On {hosts}, it updates the following only if Quorate has set it up there.',
+  optional: 'On {hosts}, this step updates the following only if Quorate originally set them up.',
   files: 'Files: {names}.',
   services: 'Services: {names}.',
 });

@@ -33,23 +33,23 @@ export const planTexts = {
   none: { en: 'No host needs a change.' },
   noSteps: { en: 'The plan has no steps.' },
   files: {
-    en: 'Run the commands in the folder that contains {folders}. These hold the files for each host.',
+    en: 'Run the commands from the directory that contains {folders}, where the files for each host are stored.',
   },
   script: {
-    en: '`sh change.sh`, which comes with the files of this plan, runs these steps. It asks before each one that stops the API, gives up a VIP, turns a host off or cannot be rolled back. With `--to 1`, it only verifies the hosts, saves a snapshot and shows what would change. Run that first even if you type the commands yourself, because only the script compares each host’s name and Kubernetes version with the design.',
+    en: 'To run these steps, use `sh change.sh`, which is included in the plan’s files. It asks for confirmation before any step that takes the API down, releases a VIP, shuts down a host or cannot be rolled back. With `--to 1`, it only verifies the hosts, saves a snapshot and shows what would change. Do that first even if you run the commands manually, because only the script checks each host’s name and Kubernetes version against the design.',
   },
   leftovers: {
-    en: 'Each host keeps the files that install.sh replaces in `{folder}`. A rollback leaves these copies, the plan’s journal and the uploaded folders. It also leaves installed packages with their system settings, ports opened in firewalld or ufw, and the spread of CoreDNS.',
+    en: 'On each host, install.sh saves the files that it replaces in `{folder}`. A rollback does not remove these copies, the plan’s journal or the uploaded directories. It also does not revert installed packages and their system settings, ports opened in firewalld or ufw, or the spreading of the CoreDNS pods.',
   },
   obstacles: { en: 'What stands in the way' },
   problems: { en: 'Errors to correct first' },
-  inFiles: { en: '{message} This concerns the files in {folder}.' },
+  inFiles: { en: '{message} This applies to the files in {folder}.' },
   before: { en: 'Before' },
   during: { en: 'During' },
   after: { en: 'After' },
   step: { en: '{number}. {what}' },
   noReturn: {
-    en: 'Point of no return. Going back can need a snapshot and lose writes, so read this step’s rollback first.',
+    en: 'Point of no return. Going back may require restoring a snapshot and losing writes, so read this step’s rollback first.',
   },
 } as const satisfies Record<string, Localized>;
 

@@ -79,7 +79,7 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
       ...first.check,
       stepText(
         {
-          en: 'The cluster has the same settings as the design: pods in {pods}, services in {services}, DNS domain {domain}. If not, correct the design and plan again, because new masters use these settings.',
+          en: 'The cluster has the same settings as the design: pod network {pods}, service network {services}, DNS domain {domain}. If not, correct the design and create the plan again, because new masters use these settings.',
         },
         {
           pods: podSubnets,
@@ -93,7 +93,7 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
       ...first.run,
       stepText(
         {
-          en: 'This shows kubeadm’s settings. A step that updates kubeadm’s configuration replaces them with those in the design. Extra settings of the running design: {settings}. If one is missing there, import this output and plan again.',
+          en: 'This command shows the cluster’s kubeadm settings. Any step that updates the kubeadm configuration replaces them with those in the design. Extra settings in the running design: {settings}. If the design is missing one of your settings, import this output and create the plan again.',
         },
         { settings: settings.length === 0 ? message({ en: 'none' }) : settings },
       ),
@@ -107,7 +107,7 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
         ? []
         : [
             stepText({
-              en: 'This command shows the first change of each host, and changes nothing. If a file that would be replaced has settings that you still need, first add them to it in every `files-…` folder.',
+              en: 'This dry run shows the first change that the plan makes to each host, without applying it. If a file that would be replaced has settings that you still need, first add them to the new file in every `files-…` directory.',
             }),
             commandsWithOutput(...dryRuns),
           ]),
@@ -133,7 +133,7 @@ function saveRemarksItems(draft: PlanDraft, start: PlanDraft): PlanItem[] {
   if (commands.length === 0) return [];
   return [
     stepText({
-      en: 'Before you edit a config of keepalived, save the remarks of its test. Only new remarks then stop a step.',
+      en: 'Before you edit a keepalived config, save the warnings that its config test prints now. After that, only new warnings stop a step.',
     }),
     stepCommands(...commands),
   ];

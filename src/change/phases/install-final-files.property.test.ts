@@ -166,7 +166,7 @@ const withBalancers = designs.filter(({ endpoints }) => endpoints[0]?.kind === '
  */
 const beyondInstall: readonly (readonly [Edit, RegExp, RegExp?])[] = [
   [editBalancers({ software: 'nginx' }), /disable --now haproxy/, /disable --now nginx/],
-  [editBalancers({ fileLimit: 100_000 }), /Its connections break/],
+  [editBalancers({ fileLimit: 100_000 }), /Its open connections are dropped/],
   [editVip({ virtualRouterId: 77 }), /systemctl stop keepalived/],
   [editVip({ unicast: false }), /systemctl stop keepalived/],
   [editCluster({ imageRegistry: 'registry.example.com' }), /pause image/],

@@ -32,7 +32,7 @@ function mergeSteps(earlier: readonly ChangeStep[], last: ChangeStep): ChangeSte
   const { looks: _, ...rest } = last;
   return {
     ...rest,
-    title: message({ en: 'Without a pause: {steps}' }, { steps: all.map(({ title }) => title) }),
+    title: message({ en: 'Back to back: {steps}' }, { steps: all.map(({ title }) => title) }),
     hosts: [...new Set(all.flatMap(({ hosts }) => hosts))],
     changes: all.flatMap(({ changes }) => changes),
     run: [...earlier.flatMap(({ run, check }) => [...run, ...check]), ...last.run],

@@ -58,7 +58,7 @@ export function addMissingBackends(draft: PlanDraft): void {
     return;
   installFiles(
     draft,
-    message({ en: 'Let the load balancers forward to all masters that stay' }),
+    message({ en: 'Point the load balancers to all remaining masters' }),
     designForConfigFiles(draft, after),
     after,
     { isMeant: ({ loadBalancer }) => loadBalancer !== undefined },

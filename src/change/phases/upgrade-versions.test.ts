@@ -149,7 +149,7 @@ describe('a node with its own version', () => {
         expect(upgraded(from, to)).toEqual(change > 0 ? steps : []);
         const { plan } = planWithTexts(from, to);
         expect(change === 0 ? plan.steps : []).toEqual([]);
-        expect(JSON.stringify(plan.notes).includes('downgrades no node')).toBe(change < 0);
+        expect(JSON.stringify(plan.notes).includes('downgrades a node')).toBe(change < 0);
       }
   });
 

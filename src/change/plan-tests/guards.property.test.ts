@@ -47,8 +47,12 @@ it('begins no plan with an outdated design, a lost host that runs, or a foreign 
         hosts.unpack('plan', files);
         return hosts.run('sh plan/change.sh', { input: 'yes\n' });
       };
-      expect(expectExitStatus(3, start(planFiles(2, 3)))).toMatch(/^This plan does not start from/);
-      expect(expectExitStatus(1, start(planFiles(1, 1, ['host-lb2'])))).toContain('they still run');
+      expect(expectExitStatus(3, start(planFiles(2, 3)))).toMatch(
+        /^This plan’s starting design differs from/,
+      );
+      expect(expectExitStatus(1, start(planFiles(1, 1, ['host-lb2'])))).toContain(
+        'they are still running',
+      );
 
       hosts.happen(`worker-2/${shape.data}`);
       const before = hosts.filesOn('worker-2');

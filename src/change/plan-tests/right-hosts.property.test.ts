@@ -97,7 +97,7 @@ describe('a wrong address', () => {
     hosts.forget('worker-2/off');
     hosts.happen('worker-2/hostname', 'billing-db\n');
     expect(expectExitStatus(1, start('--to 1'))).toMatch(
-      /has worker-2 at 10\.0\.0\.\d+, but the server there is named billing-db/,
+      /has worker-2 at 10\.0\.0\.\d+, but the server at that address is named billing-db/,
     );
   });
 
@@ -107,7 +107,7 @@ describe('a wrong address', () => {
     const start = planOn(hosts, design(1), withHost(design(2), 'worker-2', { name }));
     hosts.happen(`${name}/hostname`, 'worker-2.prod.example\n');
     for (const { said } of [start(), hosts.setup()])
-      expect(said).toContain('the server there is named worker-2.prod.example');
+      expect(said).toContain('the server at that address is named worker-2.prod.example');
     expect(hosts.read(`${name}/packages`)).toBeUndefined();
   });
 

@@ -35,7 +35,7 @@ function failingUpgrade(): SimulatedHosts {
 }
 
 const namedIn = (said: string): string =>
-  /The snapshot to go back to.*\n +(\S+)/.exec(said)?.[1] ?? 'none';
+  /If you need to roll back.*\n +(\S+)/.exec(said)?.[1] ?? 'none';
 const contentOf = (hosts: SimulatedHosts, file: string): string =>
   expectExitStatus(0, hosts.run(`cat plan/${file}`)).trim();
 
@@ -63,7 +63,7 @@ it('names the first attempt after a resumed run, after --undo, and in another cl
   hosts.happen('master-2/off');
   const inClone = change(hosts, 1, 'in the clone', 'clone/change.sh');
   expect(namedIn(inClone)).toBe(file);
-  expect(inClone).toContain('That file is not in this folder');
+  expect(inClone).toContain('That file is not in this directory');
   expect(contentOf(hosts, 'private/before-kubernetes-*.db').split('\n')).toEqual([
     'before',
     'resumed',
@@ -77,7 +77,7 @@ it('asks before it starts on a half-finished plan, and names that plan’s snaps
   expect(first).not.toContain('roll the step back with');
   hosts.unpack('other', planTo({ kubernetesVersion: '1.35.4' }));
   const said = change(hosts, 3, 'half upgraded', 'other/change.sh');
-  expect(said).toContain('Another plan has stopped at its step 2');
+  expect(said).toContain('Another plan stopped at its step 2');
   expect(said).toContain(`${namedIn(first)} cluster=shop`);
   expect(said).not.toContain('Saved a snapshot');
 
@@ -87,7 +87,7 @@ it('asks before it starts on a half-finished plan, and names that plan’s snaps
   expect(first + resumed).not.toContain('half-finished');
 
   const anyway = hosts.run('sh other/change.sh', { input: `shop\n${'yes\n'.repeat(9)}` });
-  const [, afterwards] = expectExitStatus(1, anyway).split('The snapshot to go back to');
+  const [, afterwards] = expectExitStatus(1, anyway).split('If you need to roll back');
   expect(afterwards).toContain(`${namedIn(first)} cluster=shop`);
 });
 
@@ -123,7 +123,7 @@ it('refuses a folder that is half written, and asks in one that has another plan
     expect(change(hosts, 2, '', script)).toContain('has not finished writing this folder');
   }
   writeList('plan', `${sum}  PLAN.md`);
-  expect(change(hosts, 3, '')).toMatch(/^This script is left from an earlier plan/);
+  expect(change(hosts, 3, '')).toMatch(/^This script is left over from an earlier plan/);
   expect(change(hosts, 1, '', 'plan/change.sh --check 2')).not.toContain('earlier plan');
   writeList('plan', `${sum}  change.sh`);
   change(hosts, 0, 'data', 'plan/change.sh --to 1');

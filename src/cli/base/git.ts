@@ -4,12 +4,12 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 import { CliError } from '../cli-error.ts';
 
 const texts = localizedTexts({
-  noRepository: 'git finds no repository here.',
+  noRepository: 'No git repository was found here.',
   notFound: '{revision} is not in this checkout. Check the name, or add --fetch.',
   notFetched: '{revision} could not be fetched from origin: {reason}',
   noHistory:
     'This checkout has no commit in common with {revision}. If the checkout is shallow, add --fetch.',
-  revision: '--base {revision}: name a branch, a tag or a commit.',
+  revision: '--base {revision}: specify a branch, a tag or a commit.',
   notCompared: 'git cannot compare with {commit}: {problem}',
 });
 

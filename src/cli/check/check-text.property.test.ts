@@ -30,7 +30,7 @@ it('begins with the verdict, hides no rule, and gives only true advice', async (
     const lines = out.trimEnd().split('\n');
     expect(lines[0]).toBe(verdict);
     expect(lines[1]).toMatch(
-      /^\d+ errors?, \d+ warnings?, \d+ notes?, \d+ waived \(must survive: /,
+      /^\d+ errors?, \d+ warnings?, \d+ notes?, \d+ waived\. Must survive: /,
     );
     expect(lines.at(-1)).toMatch(new RegExp(`^Exit ${status}\\b`));
     expect(lines.at(-1)?.match(/\bbecause\b/g)).toHaveLength(1);
@@ -45,7 +45,7 @@ it('begins with the verdict, hides no rule, and gives only true advice', async (
     const verbose = (await runCli('check a.json --verbose')).out;
     for (const { message } of diagnostics) expect(verbose).toContain(message);
 
-    for (const [, other] of out.matchAll(/\buse --fail-on (\w+)/g)) {
+    for (const [, other] of out.matchAll(/\bUse --fail-on (\w+)/g)) {
       expect((await runCli(`check a.json --fail-on ${other}`)).status).toBe(1);
       advised += 1;
     }
@@ -53,7 +53,7 @@ it('begins with the verdict, hides no rule, and gives only true advice', async (
       copyFileSync('a.json', 'b.json');
       expect(await runCli(`edit b.json ${change}`)).toMatchObject({ status: 0 });
       const after = JSON.parse((await runCli('check b.json --format json')).out) as Result;
-      const [, promised] = /Verdict afterwards: (.*)\.$/.exec(label) ?? [];
+      const [, promised] = /New verdict: (.*)\.$/.exec(label) ?? [];
       let isKept: boolean;
       if (change === '--apply next') isKept = after.verdict.includes(String(promised));
       else if (change === '--apply accept-loss') isKept = after.accepted.length > 0;

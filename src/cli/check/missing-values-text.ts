@@ -14,11 +14,11 @@ import { editCommandFor } from './edit-command.ts';
 import { shortNameList } from './short-list.ts';
 
 const texts = localizedTexts({
-  toFill: 'To fill in, in the designer or with “quorate edit” (see “quorate help edit”):',
+  toFill: 'Values to fill in, using the designer or “quorate edit” (see “quorate help edit”):',
   placeholder: '{name}: {example} is a placeholder',
   placeholders: '{name}: placeholders, such as {example}',
-  gap: '{name}: not entered',
-  forConfigFiles: '{value} (only for Config files)',
+  gap: '{name}: not set',
+  forConfigFiles: '{value} (needed only for Config files)',
   keepNames: 'To keep the suggested names, run: {keepNames}',
 });
 

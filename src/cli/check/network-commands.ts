@@ -6,7 +6,7 @@ import { editCommandFor } from './edit-command.ts';
 
 const texts = localizedTexts({
   heading:
-    'If your network does not provide what the verdict needs, correct the design. For example:',
+    'If your network does not meet the verdict’s assumptions, update the design. For example:',
 });
 
 /** The commands which say that the network does not meet a need of the verdict: one for each need. */

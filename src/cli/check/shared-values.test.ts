@@ -23,7 +23,7 @@ it.each(['text', 'json'])(
     expect(
       err.match(/prod\.json and copy\.json .* prod\/kubernetes-k8s\.corp\.example\./g),
     ).toHaveLength(1);
-    expect(out).not.toContain('same backup folder');
+    expect(out).not.toContain('same backup directory');
     expect(status).toBe((await runCli('check prod.json')).status);
   },
 );
@@ -42,7 +42,7 @@ it('warns of the API name that a renamed copy has kept, and keeps the exit statu
   expect(copied.out + copied.err).toContain('The backup target does not contain “prd”');
   const { status, err } = await runCli('check named.json staging.json');
   expect(err).toContain(
-    'named.json and staging.json look like two clusters, but both use k8s.corp.example.',
+    'named.json and staging.json look like two different clusters, but both use k8s.corp.example.',
   );
   expect(status).toBe((await runCli('check prod.json')).status);
 });

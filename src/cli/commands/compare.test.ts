@@ -9,7 +9,9 @@ it('exits with 1 only if the second of two designs is worse', async () => {
   expect((await runCli(`compare ${good} ${bad}`)).status).toBe(1);
   const three = await runCli(`compare ${good} ${bad} stacked`);
   expect(three.status).toBe(0);
-  expect(three.out).toMatch(/One site is lost +Keeps working +Stops if it is zone-a +Stops if all/);
+  expect(three.out).toMatch(
+    /One site is lost +API stays up +Stops in the case of zone-a +API goes down if all/,
+  );
 });
 
 it('refuses JSON for more than two designs', async () => {

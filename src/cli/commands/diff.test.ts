@@ -24,7 +24,7 @@ it('does not pass a health check that no master meets', async () => {
   writeFileSync(file, readFileSync(file, 'utf8').replace('expect status 200', 'expect status 500'));
   expect(await runCli('diff stacked-3-zones c')).toMatchObject({
     status: 1,
-    out: expect.stringContaining('may not meet'),
+    out: expect.stringContaining('may not match'),
   });
   expect((await runCli(`import ${file} -o c.json`)).out).toMatch(/^Not confirmed/);
 });

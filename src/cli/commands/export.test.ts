@@ -85,7 +85,7 @@ it('refuses both flags, and notes a flag without an effect', async () => {
     await runCli('export single-master -o two --config-files --install-scripts'),
   ).toMatchObject({
     status: 2,
-    err: expect.stringContaining('two different downloads'),
+    err: expect.stringContaining('two different bundles'),
   });
   expect(existsSync('two')).toBe(false);
   const line = `export ${await designFor('kubespray')} -o one`;

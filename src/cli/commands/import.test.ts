@@ -77,7 +77,7 @@ async function runImport(files: Files, flags = '') {
 
 it.each<[string, Files, string]>([
   [
-    'keepalived did not run on “lb2”',
+    'keepalived was not running on “lb2”',
     { ...sound, ...hostRecordFile('lb2', 'runs haproxy', 'stopped keepalived') },
     'lb1',
   ],
@@ -102,7 +102,7 @@ it.each<[string, Files, string]>([
     'm1',
   ],
   [
-    'kube-vip on other hosts, but not on “m2”. The verdict counts this as a failure. The same applies to m3.',
+    'kube-vip on other hosts, but not on “m2”. The verdict treats this as a failure. The same applies to m3.',
     { ...rke2, 'm1/var/lib/rancher/rke2/agent/pod-manifests/kube-vip.yaml': kubeVip },
     'm1',
   ],
@@ -151,7 +151,7 @@ it('lets the user say whether a master that is not ready runs', async () => {
   expect(states).toEqual(['survives', 'fails']);
   expect(
     (await runImport({ ...sound, ...nodeListFile('NotReady NotReady NotReady') })).said,
-  ).toMatch(/\nSurvives any one host, if “m1” is still/);
+  ).toMatch(/\nSurvives the loss of any one host, if “m1” is still/);
 });
 
 it('plans with the failed master, and removes it only if it is lost', async () => {
@@ -180,7 +180,7 @@ it.each([
     'm1/var/lib/rancher/k3s/server/manifests/vip.yaml': kubeVip,
   });
   expect(design).toMatchObject({ etcdClusters: [], endpoints: [{ address: '10.0.0.100' }] });
-  expect(said).toMatch(/3 masters\nNo verdict: the cluster keeps its data in postgres/);
+  expect(said).toMatch(/3 masters\nNo verdict: the cluster stores its data in postgres/);
   expect(JSON.parse((await runCli('analyze d.json --format json')).out)).toMatchObject({
     available: null,
     tolerates: { host: null },
@@ -221,8 +221,8 @@ it('says each cause once, and the rest with --verbose', async () => {
     [
       /^Skipped/,
       /^Wrote/,
-      /^Not confirmed: 1 point/,
-      /lb1.*lb2.*no line break/,
+      /^Not confirmed: 1 item from/,
+      /lb1.*lb2.*does not end with a newline, so/,
       /-> d.json/,
       /2 load balancers, 3 masters/,
       /^Survives/,
@@ -248,6 +248,6 @@ it.each(['v1.30.2', 'v1.36.2'])('plans nothing from an assumed version to %s', a
   writeFileSync('target.json', JSON.stringify(design));
   await runImport(balancerFiles());
   const { out } = await runCli('plan d.json target.json');
-  expect(out).toContain(`values of the target design: Kubernetes version ${version.slice(1)}`);
+  expect(out).toContain(`values from the target design: Kubernetes version ${version.slice(1)}`);
   expect(out).not.toMatch(/will run Kubernetes|\d\. Upgrade/);
 });

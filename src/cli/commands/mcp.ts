@@ -5,8 +5,8 @@ import type { CliCommand } from '../command.ts';
 import { isFolder } from '../input/files-below.ts';
 
 const texts = localizedTexts({
-  noFolder: '{folder} is not a folder.',
-  root: 'Name the folder with your designs: quorate mcp FOLDER.',
+  noFolder: '{folder} is not a directory.',
+  root: 'Specify the directory that contains your designs: quorate mcp FOLDER.',
 });
 
 export const mcpCommand: CliCommand = {

@@ -66,7 +66,7 @@ cp-3,10.0.0.23,c,master+etcd
     ['--hosts stacked -o no.json', 'stacked cannot be read'],
     ['--hosts hosts.csv --template stacked -o no.json', 'not both'],
     ['--template stacked --apply next -o no.json', 'only with --hosts'],
-    ['--hosts hosts.csv --apply list:9=zone -o no.json', 'is not a choice'],
+    ['--hosts hosts.csv --apply list:9=zone -o no.json', 'is not a valid choice'],
   ])('refuses new %s', async (rest, reason) => {
     const { status, err } = await runCli(`new ${rest}`);
     expect([status, err, existsSync('no.json')]).toEqual([

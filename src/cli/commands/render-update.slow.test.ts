@@ -235,7 +235,7 @@ describe('quorate render --update', () => {
     ['<!-- quorate: /etc/passwd -->\n<!-- /quorate -->\n', 1, 'relative to this page'],
     ['<!-- quorate: https://example.org/x -->\n<!-- /quorate -->\n', 1, 'relative to this page'],
     ['<!-- quorate: . -->\n<!-- /quorate -->\n', 1, 'is not a file'],
-    ['<!-- quorate: --view etcd -->\n<!-- /quorate -->\n', 1, 'Name one topology'],
+    ['<!-- quorate: --view etcd -->\n<!-- /quorate -->\n', 1, 'Specify one topology'],
     ['<!-- quorate: a.json no-such -->\n<!-- /quorate -->\n', 1, '“a.json” and “no-such”'],
     ['<!-- quorate: no-such a.json -->\n<!-- /quorate -->\n', 1, '“no-such” and “a.json”'],
     ['<!-- quorate: README.md -->\n<!-- /quorate -->\n', 1, 'README.md'],

@@ -41,7 +41,7 @@ describe('quorate render', () => {
       expect((await runCli(`render single-master ${options}`)).out).not.toContain('quorate1:');
     const asked = await runCli('render single-master --design --no-addresses');
     expect(asked.out).toContain('quorate1:');
-    expect(asked.err).toContain('still has all addresses');
+    expect(asked.err).toContain('still contains all addresses');
     expect((await runCli('render single-master --no-addresses')).err).toBe('');
   });
 
@@ -69,12 +69,12 @@ describe('quorate render', () => {
   it.each([
     [['--format', 'gif'], '--format gif: choose one of mermaid'],
     [['--detail', 'all'], '--detail all: choose one of roles'],
-    [['--format', 'png'], 'Choose the output file with -o'],
+    [['--format', 'png'], 'Specify the output file with -o'],
     [['--format', 'png', '--theme', 'both', '-o', 'x'], 'Choose light or dark'],
     [['--theme', 'dark'], 'the viewer chooses the colours'],
     [['--format', 'svg', '--scale', '2'], 'works only with png and pdf'],
     [['--format', 'png', '--scale', '9', '-o', 'x'], '--scale 9'],
-    [['second.json'], 'Name only one design file'],
+    [['second.json'], 'Specify only one design file'],
   ])('refuses %j and says what to do', async (args, expected) => {
     const { status, err } = await quorate('render', at('ha.topology.json'), ...args);
     expect(status).toBe(2);
@@ -86,7 +86,7 @@ describe('quorate render', () => {
     await quorate('render', at('ha.topology.json'), '-o', at('x.svg'));
     const { status, err } = await quorate('check', at('x.svg'));
     expect(status).toBe(2);
-    expect(err).toMatch(/contains no Quorate design.*Include the design.*--design/);
+    expect(err).toMatch(/does not contain a Quorate design.*Embed the design.*--design/);
   });
 });
 
@@ -131,13 +131,13 @@ describe('quorate render --view canvas', () => {
   it('draws failures, and only what is asked for', async () => {
     const { out } = await render('--fail', 'host:master-1', '--no-title', '--no-addresses');
     expect(out).toContain('needs 2 of 3 &#183; 2 up');
-    const verdict = 'Until master-1 returns, the next failure can stop the API.';
+    const verdict = 'Until master-1 recovers, one more failure could take the API down.';
     expect(out).not.toContain(verdict);
     expect((await render('--fail', 'host:master-1')).out).toContain(verdict);
     expect(out).not.toContain('>10.0.0.11<');
     const { out: cut } = await render('--isolate', 'zone-b');
     expect(cut).toContain('>zone-b &#183; isolated<');
-    expect(cut).toContain('From zone-b: the API stops.');
+    expect(cut).toContain('From zone-b: the API goes down.');
     const { out: zone } = await render('--only', 'zone:zone-a', '--language', 'zh');
     expect(zone).toContain('>master-1<');
     expect(zone).not.toContain('>master-2<');
@@ -145,10 +145,10 @@ describe('quorate render --view canvas', () => {
   });
 
   it.each([
-    [['--format', 'markdown'], 'Choose the page with -o'],
-    [['--format', 'mermaid'], 'or another view'],
-    [['-o', 'x.mmd'], 'or another view'],
-    [['--format', 'png'], 'Choose the output file with -o'],
+    [['--format', 'markdown'], 'Specify the page file with -o'],
+    [['--format', 'mermaid'], 'or choose another view'],
+    [['-o', 'x.mmd'], 'or choose another view'],
+    [['--format', 'png'], 'Specify the output file with -o'],
     [['--format', 'pdf', '--theme', 'both', '-o', 'x'], 'Choose light or dark'],
     [['--format', 'svg', '--scale', '2'], 'works only with png and pdf'],
     [['--detail', 'roles'], '--detail does not work with --view canvas'],

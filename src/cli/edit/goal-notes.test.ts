@@ -9,8 +9,8 @@ const sound = () => topology().oneSegment().zones(3).stacked(3).loadBalancers(2)
 const unplaced = sound().with(({ hosts }) => void delete hosts[2]!.failureDomain);
 
 it.each([
-  ['reached', sound(), 'zone,host', /reaches its goal/, 0],
-  ['impossible', sound(), 'zone+host', /No repair reaches the goal.*Add a zone with one host/, 1],
+  ['reached', sound(), 'zone,host', /meets its goal/, 0],
+  ['impossible', sound(), 'zone+host', /No repair meets the goal.*Add a zone with one host/, 1],
   ['open', unplaced, 'zone,host', /open question: .*master-3/, 1],
 ])('adds no host for a goal that is %s, and says so', async (name, builder, goal, note, exit) => {
   const design = builder.build();
@@ -31,8 +31,8 @@ it.each(['', '--dry-run', '--format json'])(
       `edit missed.json --survive zone+host --apply goal ${option}`,
     );
     expect(status).toBe(1);
-    expect(out).toContain('No repair reaches the goal');
-    expect(err).toMatch(/^Exit 1, because the design does not reach its goal “.+”\.\n$/m);
+    expect(out).toContain('No repair meets the goal');
+    expect(err).toMatch(/^Exit code 1: the design does not meet its goal “.+”\.\n$/m);
     expect(out.includes('"goalMissed":true')).toBe(option === '--format json');
     expect(readFileSync('missed.json', 'utf8').includes('hostToo')).toBe(option !== '--dry-run');
   },

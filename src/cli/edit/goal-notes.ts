@@ -16,14 +16,14 @@ import { questionOf } from '../../verdict/unknown/questions.ts';
 import { logMessage, type Invocation } from '../command.ts';
 
 const texts = localizedTexts({
-  reached: 'The design reaches its goal “{goal}”.',
-  open: 'The goal “{goal}” depends on an open question: {question}',
-  doubted: 'The goal “{goal}” is not proven. The verdict: {verdict}.',
-  missed: 'No repair reaches the goal “{goal}”. The verdict: {verdict}.',
-  repairable: 'The design misses its goal “{goal}”. Its verdict: {verdict}.',
-  exit: 'Exit 1, because the design does not reach its goal “{goal}”.',
-  smaller: 'more locations, or a smaller goal',
-  impossible: 'No repair reaches the goal “{goal}”. {reason} What would help: {remedies}.',
+  reached: 'The design meets its goal “{goal}”.',
+  open: 'Whether the goal “{goal}” is met depends on an open question: {question}',
+  doubted: 'The goal “{goal}” is not confirmed as met. Verdict: {verdict}.',
+  missed: 'No repair meets the goal “{goal}”. Verdict: {verdict}.',
+  repairable: 'The design does not meet its goal “{goal}”. Verdict: {verdict}.',
+  exit: 'Exit code 1: the design does not meet its goal “{goal}”.',
+  smaller: 'more locations, or a less demanding goal',
+  impossible: 'No repair meets the goal “{goal}”. {reason} What would help: {remedies}.',
 });
 
 /** The result of `--apply goal`. */

@@ -124,7 +124,9 @@ it('fills merged cells as the dialog does', async () => {
 
 it('says what a list needs, and which roles it guessed', async () => {
   writeFileSync('notes.txt', 'ash at 10.0.0.1, and\nelm behind it\n');
-  expect((await runCli('edit a.json --start notes.txt')).err).toMatch(/A list needs.*list:COLUMN/s);
+  expect((await runCli('edit a.json --start notes.txt')).err).toMatch(
+    /A host list needs.*list:COLUMN/s,
+  );
   writeFileSync('names.csv', 'name,ip\ncp-1,10.0.0.1\n');
   expect((await runCli('import names.csv -o b.json')).out).toContain('taken from the names');
   expect((await runCli('edit c.json --start names.csv --apply list:9=zone')).status).toBe(2);

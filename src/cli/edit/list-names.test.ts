@@ -63,7 +63,7 @@ it.each(['〃', '""""', 'ditto', '—'])(
   'asks for the zone of a master with the cell %s',
   async (cell) => {
     const { out } = await startFrom(`${listOf(`m1,A m2,${cell} m3,B`)}kube-vip,10.0.0.99,api,\n`);
-    expect(out).toContain('does not know it: zone of m2');
+    expect(out).toContain('This detail is unknown and could not be checked: zone of m2');
   },
 );
 

@@ -15,13 +15,13 @@ import { readDesignWithNotes, type DesignSource } from './read-design-with-notes
 import { toShortLine, shortMessage, type Voice } from './voice.ts';
 
 const texts = localizedTexts({
-  missing: '{file} does not exist. To create it, name hosts, a goal, or a design to start from.',
-  extension: '{file}: the name of a design ends in .json or .yaml, such as prod.topology.json.',
-  noStart: '{path} is not a file, a folder or a template. Templates: {templates}.',
+  missing: '{file} does not exist. To create it, specify hosts, a goal, or a design to start from.',
+  extension: '{file}: a design file name must end in .json or .yaml, such as prod.topology.json.',
+  noStart: '{path} is not a file, a directory or a template. Templates: {templates}.',
   placeholders:
-    'The names, the addresses and the backup target are placeholders. Replace them with real ones.',
+    'The names, addresses and backup target are placeholders. Replace them with real values.',
   somePlaceholders:
-    'The API endpoint and the backup target are placeholders. Replace them with real ones.',
+    'The API endpoint and backup target are placeholders. Replace them with real values.',
   helps: 'What would help: {remedies}.',
 });
 

@@ -14,8 +14,8 @@ import { messageRenderer, trustedText, type Voice } from './voice.ts';
 const texts = localizedTexts({
   repeat: 'To apply one of these IDs, repeat this command and add: --apply ID',
   replace:
-    'An ID that begins with “list:” needs a new design, which replaces {file}. Repeat this command and add: --apply ID --force',
-  edit: 'To apply an answer or a fix, run: quorate edit {file} --apply ID',
+    'Applying an ID that starts with “list:” creates a new design, which replaces {file}. Repeat this command and add: --apply ID --force',
+  edit: 'To answer a question or apply a fix, run: quorate edit {file} --apply ID',
 });
 
 /**

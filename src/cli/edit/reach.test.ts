@@ -71,7 +71,7 @@ const ways: Readonly<Record<CommandType, RequestedChanges | string>> = {
   'remove-note': { do: ['note on=lb-1 text=A'], set: { 'lb-1.note': '' } },
   keep: { do: ['keep-names'] },
   suggest: 'Only the page suggests values. A script states them.',
-  'set-layout': 'Places on the canvas mean nothing to the cluster.',
+  'set-layout': 'Positions on the canvas mean nothing to the cluster.',
   paste: 'It needs a clipboard.',
   'restore-version': 'The versions of a file are in git.',
   batch: 'Every edit of a file is one.',
@@ -228,7 +228,7 @@ it('waives a rule or one of its problems, and removes the waiver', () => {
   expect(checkDesign(indexTopology(waived)).waived).toHaveLength(1);
   expect(applyRequest({ do: [`unwaive rule=${rule}`] }, waived).checks.waivers).toEqual([]);
   expect(() => applyRequest({ do: [`waive rule=${rule} on=lb-1 reason=x`] }, weak)).toThrow(
-    'no problem there',
+    'does not report a problem on that element',
   );
 });
 
@@ -254,10 +254,10 @@ it.each<[RequestedChanges, string]>([
   [{ do: ['fly'] }, 'Known: endpoint, location'],
   [{ do: ['constructor'] }, 'Unknown edit'],
   [{ do: ['move name=lb-1 into=zone-c'] }, 'Unknown field “into”'],
-  [{ do: ['move to=zone-c'] }, '“name” is missing. Use: move name=NAME [to=NAME]'],
+  [{ do: ['move to=zone-c'] }, '“name” is missing. Usage: move name=NAME [to=NAME]'],
   [{ do: ['endpoint kind=f5'] }, '[add=true]'],
-  [{ do: ['endpoint kind=vip devices=a'] }, 'only with the kind external-lb'],
-  [{ do: ['endpoint kind=external-lb devices=a in dmz'] }, 'with the edit “location”'],
+  [{ do: ['endpoint kind=vip devices=a'] }, 'only if the kind is external-lb'],
+  [{ do: ['endpoint kind=external-lb devices=a in dmz'] }, 'with the “location”'],
   [{ do: ['endpoint kind=vip address=api'] }, 'not an IP address'],
   [{ do: ['waive rule=audit reason=x'] }, 'security/audit-log-off'],
   [{ do: ['disconnect from=lb-1 to=worker-1'] }, 'not connected'],

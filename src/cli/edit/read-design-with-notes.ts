@@ -14,10 +14,11 @@ import { sharedTexts } from '../shared-texts.ts';
 import { toShortLine, type Voice } from './voice.ts';
 
 const texts = localizedTexts({
-  first: '{file} has {count} designs. Only the first one was read, with the masters {masters}.',
-  several: '{file} has the files of several clusters: {titles}. Name the folder of one.',
-  inside: 'Quorate read the design file in {path}, and no config files.',
-  guessed: 'Inferred, not stated: {names}.',
+  first: '{file} contains {count} designs. Only the first one was read (masters: {masters}).',
+  several:
+    '{file} contains files from several clusters: {titles}. Specify the directory of one cluster.',
+  inside: 'Quorate read the design file in {path}, and did not read any config files.',
+  guessed: 'Inferred, not specified in the files: {names}.',
   more: '{count} more',
 });
 

@@ -14,13 +14,13 @@ import { waiverRequests } from './waiver-requests.ts';
 import { locationsIn } from '../../design/model/storage.ts';
 
 const texts = localizedTexts({
-  unknown: 'Unknown edit. Known: {known}.',
-  key: 'Unknown field “{key}”. Put a value with “=” in quotation marks. Use: {usage}',
-  missing: '“{key}” is missing. Use: {usage}',
-  value: '“{key}” cannot have this value. Use: {usage}',
+  unknown: 'Unknown edit. Valid edits: {known}.',
+  key: 'Unknown field “{key}”. If a value contains “=”, put it in quotes. Usage: {usage}',
+  missing: '“{key}” is missing. Usage: {usage}',
+  value: 'Invalid value for “{key}”. Usage: {usage}',
   noLocation:
-    'No location is named “{name}”. Add it first with the edit “location”. Known: {known}.',
-  location: '“{name}” is a host. Name a location.',
+    'There is no location named “{name}”. Add it first with the “location” edit. Existing locations: {known}.',
+  location: '“{name}” is a host. Specify a location.',
 });
 
 /** The edits that `quorate edit --do` takes, by name. */

@@ -24,11 +24,11 @@ import { locationsIn } from '../../design/model/storage.ts';
 const texts = localizedTexts({
   set: '--set {text}: use NAME.property=value.',
   owner:
-    '“{path}”: use NAME.property. NAME is {parts}, or one of {names}. A path such as hosts.0.name must already be in the file.',
-  property: '“{path}”: unknown property. Known: {known}.',
+    '“{path}”: use NAME.property, where NAME is {parts}, or one of {names}. A path such as hosts.0.name must already exist in the file.',
+  property: '“{path}”: unknown property. Valid properties: {known}.',
   field: '“{path}”: unknown field “{field}”. Use {shape}.',
   noteOwner: '“{path}”: use NAME.note with the name of a host or a zone, or design.note.',
-  noteText: '“{path}”: a note is a text. Put it in quotation marks.',
+  noteText: '“{path}”: a note must be a string. Put it in quotes.',
   several: '“{path}”: several elements have this name. Use an ID: {ids}.',
 });
 

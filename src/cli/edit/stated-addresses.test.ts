@@ -101,7 +101,7 @@ it.each([
         'simulate',
         options,
       );
-      expect(text.includes('guesses that clients use master-1')).toBe(isGuess);
+      expect(text.includes('assumes that clients use master-1')).toBe(isGuess);
     }
   },
 );

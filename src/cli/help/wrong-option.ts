@@ -5,7 +5,7 @@ import type { CliCommand } from '../command.ts';
 
 const texts = localizedTexts({
   noValue: '{option} needs a value. If the value begins with a dash, write {option}=VALUE.',
-  value: '{option} takes no value. Remove it.',
+  value: '{option} does not take a value. Remove the value.',
 });
 
 /**

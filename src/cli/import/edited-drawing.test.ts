@@ -9,7 +9,7 @@ it('says in a comparison that a drawing was edited after its export', async () =
   expect((await runCli('diff prod.drawio stacked-3-zones')).err).toBe('');
   writeFileSync('prod.drawio', readFileSync('prod.drawio', 'utf8').replace('master-2', 'cp-2'));
   const { err } = await runCli('diff prod.drawio stacked-3-zones');
-  expect(err).toMatch(/^Not confirmed: .*\n.*edited after its export/);
+  expect(err).toMatch(/^Not confirmed: .*\n.*edited after it was exported/);
 });
 
 it('names an edit of a Mermaid text that it did not apply, also without --verbose', async () => {

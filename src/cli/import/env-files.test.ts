@@ -122,5 +122,5 @@ it('names unused files although a named one has filled every variable', async ()
   expect((await importBalancerPair('all/.env')).err).toContain(
     'Not used: all/lb1/.env, all/lb2/.env.',
   );
-  expect((await runCli('diff d.json all')).out).toContain('No host was compared.');
+  expect((await runCli('diff d.json all')).out).toContain('No hosts were compared.');
 });

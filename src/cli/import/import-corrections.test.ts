@@ -33,7 +33,7 @@ describe('corrections in options', () => {
     ).toEqual(['load-balancer', 'control-plane']);
     refuseUnknownShapes(corrections, found);
     expect(() => refuseUnknownShapes(parseImportCorrections({ host: ['a=zzz'] }), found)).toThrow(
-      'The diagram has no shape with ID zzz. Known: a, b.',
+      'The diagram has no shape with ID zzz. Valid IDs: a, b.',
     );
   });
 });

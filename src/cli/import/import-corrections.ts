@@ -11,8 +11,8 @@ import { listOrNone } from '../shared-texts.ts';
 
 const texts = localizedTexts({
   reading:
-    '--as {node}={value}: choose {known}, several joined by +, with *1 to *64 for more than one.',
-  noShape: 'The diagram has no shape with ID {id}. Known: {known}.',
+    '--as {node}={value}: choose {known}. Join several roles with +, and add *1 to *64 to set a count.',
+  noShape: 'The diagram has no shape with ID {id}. Valid IDs: {known}.',
   pair: '--{name} {text}: use NODE=VALUE.',
 });
 

@@ -37,7 +37,7 @@ it('names the files of a folder that are too large for a config file', async () 
   expect(await readFolderWith({ 'lb-1/haproxy.cfg': haproxy, 'lb-2/haproxy.cfg': large })).toEqual([
     './lb-1/haproxy.cfg',
     './lb-2/haproxy.cfg',
-    'Skipped, because a config file has at most 2 MB: ./lb-2/haproxy.cfg.',
+    'Skipped, because config files are limited to 2 MB: ./lb-2/haproxy.cfg.',
   ]);
 });
 
@@ -45,7 +45,7 @@ it('passes on files of unknown kinds, so that the import can account for them', 
   expect(await readFolderWith({ 'haproxy.cfg': haproxy, 'notes.txt': 'VIP 10.0.0.10\n' })).toEqual([
     './haproxy.cfg',
     './notes.txt',
-    'Skipped, because these are not known config files: ./notes.txt.',
+    'Skipped, because these are not supported config files: ./notes.txt.',
   ]);
 });
 

@@ -23,15 +23,15 @@ import { filesBelow, isFolder, designsBelow } from './files-below.ts';
 import { readBytes } from './read-bytes.ts';
 
 const texts = localizedTexts({
-  large: 'a config file has at most 2 MB',
+  large: 'config files are limited to 2 MB',
   empty: 'these files are empty',
-  unknown: 'these are not known config files',
+  unknown: 'these were not recognised as config files',
   skipped: 'Skipped, because {reason}: {files}.',
   unnamed:
-    'Not used: {files}. To fill in variables from a .env file, name it after the folder in quorate import.',
+    'Not used: {files}. To fill in variables from a .env file, pass that file to quorate import after the directory.',
   more: '{files} and {rest} more',
   tooMany:
-    '{folder} has more than {mostFolderFiles} files. Choose a subfolder. If it is an export of Quorate, use its topology.json.',
+    '{folder} contains more than {mostFolderFiles} files. Specify a subdirectory. If this is a Quorate export, use its topology.json.',
 });
 
 const namedLeftOut = 3;

@@ -10,7 +10,7 @@ const texts = localizedTexts({
   repeated: 'The user has undone this change, so it was not saved. Ask before you repeat it.',
   undone: 'The user has undone your last change.',
   edited: 'The user has edited the file since your last change.',
-  goalMissed: 'The design does not reach its goal “{goal}”. Tell the user.',
+  goalMissed: 'The design does not meet its goal “{goal}”. Tell the user.',
   created: 'Created {file}.',
   saved: 'Saved {file}.',
   unchanged: '{file} is unchanged.',

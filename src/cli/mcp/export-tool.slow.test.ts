@@ -42,9 +42,9 @@ it('writes Config files, and keeps Install scripts once an option has named them
   expect(await hasScript()).toBe(true);
   expect(await hasScript({ 'config-files': true })).toBe(false);
   await expect(hasScript({ 'config-files': true, 'install-scripts': true })).rejects.toThrow(
-    'two different downloads',
+    'two different bundles',
   );
-  await expect(hasScript({ theme: 'dark' })).rejects.toThrow('Its only options are');
+  await expect(hasScript({ theme: 'dark' })).rejects.toThrow('The only options are');
 });
 
 it('says first and last that the files of a design with an error must not be installed', async () => {

@@ -12,7 +12,7 @@ import { confinedPath } from './own-folder.ts';
 import type { ToolContext } from './tool.ts';
 
 const texts = localizedTexts({
-  option: 'Unknown option “{name}”. Known: {known}.',
+  option: 'Unknown option “{name}”. Valid: {known}.',
   extension: 'The format {format} needs a name that ends in .{extension}.',
   needsFile: 'A picture needs a file. Name it in “to”.',
 });

@@ -7,9 +7,9 @@ import { copiesFolderName } from '../output/save-copies.ts';
 
 const texts = localizedTexts({
   outside: '{path} is outside {folder}. Quorate uses only files in this folder.',
-  hidden: '{path} is hidden, like the files of git. Choose a name without a leading dot.',
-  copy: '{path} is among the user’s saved copies. Ask the user to restore the file.',
-  special: '{path} is not an ordinary file or folder.',
+  hidden: '{path} is a hidden path, like .git. Choose a name without a leading dot.',
+  copy: '{path} is one of the user’s backups. Ask the user to restore the file.',
+  special: '{path} is not a regular file or folder.',
 });
 
 /**

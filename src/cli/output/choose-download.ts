@@ -5,10 +5,10 @@ import { UsageError } from '../cli-error.ts';
 import { readExport } from '../input/read-export.ts';
 
 const texts = localizedTexts({
-  both: '{configs} and {installer} name two different downloads. Export each to its own folder or zip.',
-  onlyOne: '{flag} has no effect, because this design has only one download.',
-  configs: 'These are “Config files”. For “Install scripts”, export with {flag}.',
-  kept: 'These are “Install scripts”, like the earlier export in {output}. For “Config files”, export with {flag}.',
+  both: '{configs} and {installer} produce two different bundles. Export each to its own directory or zip.',
+  onlyOne: '{flag} has no effect, because only one type of bundle is available for this design.',
+  configs: 'Exported “Config files”. For “Install scripts”, add {flag}.',
+  kept: 'Exported “Install scripts”, to match the existing export in {output}. For “Config files”, add {flag}.',
 });
 
 const flagNames = { configs: 'config-files', installer: 'install-scripts' } as const;

@@ -46,7 +46,7 @@ it.each([
   [`${keys}private\n`, external, '/kubeconfig'],
   [`# Made by Quorate 0.12.0.\n${keys}/kubeconfig\nmine\n`, external, '/private/'],
 ])('keeps %j in an export of %s, with one note', async (text, line, lacking) => {
-  const notes = [expect.stringContaining(`was kept, but lacks ${lacking}.`)];
+  const notes = [expect.stringContaining(`was kept, but it is missing ${lacking}.`)];
   expect(await exportOver(text, line)).toEqual({ status: 0, notes, text });
 });
 

@@ -5,7 +5,7 @@ import { isFromQuorate } from './quorate-header.ts';
 import { isSameContent, type ReplaceDecision } from './write-output.ts';
 
 const keptWithout = {
-  en: 'Your {file} was kept, but lacks {patterns}. Add {count|this line|these lines}, so that no secret is committed to git.',
+  en: 'Your {file} was kept, but it is missing {patterns}. Add {count|this line|these lines} so that secrets are not committed to git.',
 };
 
 /**

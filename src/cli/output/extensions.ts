@@ -21,4 +21,4 @@ export function outputFormatOfPath(path: string): string | undefined {
 }
 
 /** The kinds of `-o` output that `quorate export` and `quorate plan` accept. */
-export const bundleOutputs: readonly WrittenText[] = ['zip', { en: 'a folder' }];
+export const bundleOutputs: readonly WrittenText[] = ['zip', { en: 'a directory' }];

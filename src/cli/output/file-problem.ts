@@ -4,10 +4,10 @@ import { CliError } from '../cli-error.ts';
 const problems: Readonly<Record<string, Localized>> = localizedTexts({
   ENOENT: 'no such file',
   EACCES: 'permission denied',
-  EISDIR: 'it is a folder',
-  ENOTDIR: 'a file has the name of a folder in this path. Choose another output with -o',
+  EISDIR: 'it is a directory',
+  ENOTDIR: 'part of this path is a file, not a directory. Choose another output with -o',
   EROFS: 'the file system is read-only',
-  ENOSPC: 'no space is left on the device',
+  ENOSPC: 'no space left on the device',
 });
 
 const texts = localizedTexts({

@@ -102,7 +102,7 @@ it('removes the files of an earlier plan, unless that plan has begun', async () 
   expect(filesIn('unused')).toEqual([...listed, 'quorate-checksums.txt'].toSorted());
   const { err } = await runCli('plan stacked-3-zones stacked-3-zones -o begun');
   expect(filesIn('begun')).toEqual(before);
-  expect(err).toMatch(/Left from an earlier .*change\.sh/);
+  expect(err).toMatch(/Left over from an earlier .*change\.sh/);
 });
 
 it('does not replace a plan of another version once it has begun', async () => {

@@ -7,14 +7,14 @@ it.each(['md', 'txt', 'json', 'sarif'])('says why `check -o x.%s` exits with 1',
   expect(await runCli(`check stacked-3-zones --fail-on unknown -o x.${ending}`)).toEqual({
     status: 1,
     out: '',
-    err: `Wrote x.${ending}\nExit 1, because --fail-on unknown fails on placeholders, empty fields or unknown facts.\n`,
+    err: `Wrote x.${ending}\nExit 1, because --fail-on unknown fails on placeholders, empty fields or other unknowns.\n`,
   });
 });
 
 it('points to the file if another command exits with 1', async () => {
   expect(await runCli('diff stacked-3-zones cloud-3-zones -o d.md')).toMatchObject({
     status: 1,
-    err: 'Wrote d.md\nExit 1 because of the result in d.md.\n',
+    err: 'Wrote d.md\nExit code 1. See the result in d.md.\n',
   });
 });
 

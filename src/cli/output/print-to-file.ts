@@ -20,8 +20,8 @@ import { outputPathOption, writeOutput } from './write-output.ts';
 
 const texts = localizedTexts({
   format:
-    '{path}: this output cannot be {format}. Choose a name for one of its formats: {formats}.',
-  exit: 'Exit {status} because of the result in {path}.',
+    '{path}: this output cannot be saved as {format}. Choose a file name for one of these formats: {formats}.',
+  exit: 'Exit code {status}. See the result in {path}.',
 });
 
 /** Runs a command that was given `-o`. The extension decides the format, unless `--format` does. */

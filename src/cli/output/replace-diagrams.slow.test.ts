@@ -59,7 +59,7 @@ describe('render -o', () => {
     await succeed(`render a.yaml ${view} --design -o ${file}`);
     const before = readFileSync(file);
     expect(await succeed(`diff a.yaml ${file}`)).not.toContain('edit');
-    expect(await succeed(`render a.yaml ${view} -o ${file}`)).toContain('includes a design');
+    expect(await succeed(`render a.yaml ${view} -o ${file}`)).toContain('had a design');
     expect(copies()).toEqual([before]);
   });
 

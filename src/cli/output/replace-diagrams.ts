@@ -20,7 +20,7 @@ export const replaceDiagrams: ReplaceRule = {
       (isOwn && isOnlyDiagram(rest, content));
     return mayReplace ? 'replace' : 'refuse';
   },
-  refusal: { en: ' and {count|is|are} not just a diagram from Quorate' },
+  refusal: { en: ' and {count|contains|contain} something other than a Quorate diagram' },
   stateOf({ content }, next) {
     if (losesDesign(content, next.content)) return 'has-design';
     const { state } = readChecksum(content);
@@ -41,7 +41,7 @@ export const replaceCsvTables: ReplaceRule = {
     const earlier = /^((?:[^,]+,){4,}[^,]+)(?:,[^,]+){4}$/.exec(after!)?.[1];
     return before === after || before === earlier ? 'replace' : 'refuse';
   },
-  refusal: { en: ' and {count|has|have} other columns' },
+  refusal: { en: ' and {count|has|have} different columns' },
 };
 
 /** The rule for the pictures of marked blocks, which `render --update` redraws in place. */

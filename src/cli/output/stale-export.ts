@@ -17,7 +17,7 @@ import { pastablePath, quoteIfSpaced } from '../shell-path.ts';
 
 const texts = localizedTexts({
   stale:
-    '{output} is out of date, because it was exported from another version of the design. Export again: {command}',
+    '{output} is out of date, because it was exported from a different version of the design. Export again: {command}',
   changed: '{files} {count|was|were} edited or removed after the export.',
 });
 

@@ -76,7 +76,9 @@ async function exportFolder(folder: Folder, stop?: string): Promise<string> {
   const path = join('out', stop);
   if (existsSync(path)) renameSync(path, 'aside');
   mkdirSync(path, { recursive: true });
-  await expect(write()).rejects.toThrow(/cannot be written.*both old and new files/);
+  await expect(write()).rejects.toThrow(
+    /cannot be written.*may contain a mix of old and new files/,
+  );
   // The scripts refuse to run while the list has such lines.
   expect(readFileSync(join('out', checksumListPath), 'utf8')).toMatch(/^# [\da-f]{64} /m);
   rmdirSync(path);

@@ -34,13 +34,14 @@ import { sharedTexts } from '../shared-texts.ts';
 import { asksForDesign, choiceOption, formatNames, formatOfFile } from './view-arguments.ts';
 
 const texts = localizedTexts({
-  notForCanvas: '--{other} does not work with --view canvas, which is drawn as on the canvas.',
+  notForCanvas:
+    '--{other} does not work with --view canvas, which draws the design as it appears on the canvas.',
   onlyForCanvas: '--{other} works only with --view canvas.',
   noMermaid:
-    '--view canvas is a picture, so it cannot be Mermaid text. Use --format svg, png, pdf, html, drawio, markdown, asciidoc or hugo, or another view.',
+    '--view canvas is a picture, so it cannot be output as Mermaid text. Use --format svg, png, pdf, html, drawio, markdown, asciidoc or hugo, or choose another view.',
   needsPage:
-    '--format {format}: the page refers to its picture, which needs a file next to it. Choose the page with -o, for example -o page.{extension}, or use --format svg.',
-  sameName: '{output} is the name of the picture. Choose another name for the page.',
+    '--format {format}: the page links to its picture, which must be saved next to it. Specify the page file with -o, for example -o page.{extension}, or use --format svg.',
+  sameName: '{output} is already the picture’s file name. Choose another name for the page.',
 });
 
 /** Options that only the drawing of the canvas has. */

@@ -8,7 +8,7 @@ import type { OptionValues } from '../command.ts';
 import { choiceOption, formatOfFile, viewArguments } from './view-arguments.ts';
 
 const texts = localizedTexts({
-  format: 'This view is a table, so it cannot be {asked}. Use --format {formats}.',
+  format: 'This view is a table, so it cannot be output as {asked}. Use --format {formats}.',
   option: '--{other} does not work with --view {view}, which is a table.',
 });
 

@@ -49,7 +49,7 @@ it.each([
 
 it.each([
   [['--port', '99999'], /^quorate: --port 99999: use a number/],
-  [['a.json'], /^quorate: serve takes no file\. Leave out a\.json/],
+  [['a.json'], /^quorate: serve does not take a file\. Remove a\.json/],
 ])('refuses %j', async (args, message) => {
   let told = '';
   const status = await runCommandLine(['serve', ...args], {

@@ -8,11 +8,11 @@ import { builtWebAppFolder, serveStaticFolder, type OtherAnswer } from './page-s
 import { servesQuorate } from './serves-quorate.ts';
 
 const texts = localizedTexts({
-  notBuilt: 'The designer is not built. Run npm run build.',
+  notBuilt: 'The designer has not been built. Run npm run build.',
   usedByQuorate:
     'Quorate is already running on port {port}. Open {url}, or choose another port with --port. Each port has its own saved designs.',
   usedByOther:
-    'Port {port} is in use by a program that does not answer as Quorate. Stop that program, and try again. You can choose another port with --port, but each port has its own saved designs.',
+    'Port {port} is in use by a process that does not appear to be Quorate. Stop that process and try again. You can also choose another port with --port, but each port has its own saved designs.',
   noPort: 'Port {port} cannot be used: {problem}.',
   port: '--port {text}: use a number up to 65535.',
 });

@@ -4,7 +4,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import { failureMatrixOutput } from './matrix-output.ts';
 
 it.each([
-  [3, [expect.stringContaining('An open question can change it')]],
+  [3, [expect.stringContaining('The answer to an open question could change the results')]],
   [0, []],
 ])('says an open condition beside the CSV (%i zones)', (zones, expected) => {
   const design = topology().zones(zones).stacked(3).externalLoadBalancer([]).build();

@@ -11,7 +11,7 @@ import { asSentences } from '../../verdict/statement/statement.ts';
 
 const texts = localizedTexts({
   partition: '--partition does not work with --scenario. Use --cut or --isolate.',
-  cut: '--cut {pair}: name two failure domains or hosts, e.g. --cut zone-a,zone-b.',
+  cut: '--cut {pair}: specify two failure domains or hosts, e.g. --cut zone-a,zone-b.',
 });
 
 /** Options that choose failures and partitions. */

@@ -14,7 +14,7 @@ it('says how long requests hang, and counts no unknown time as zero', () => {
     }),
   ).toContain('Requests hang for up to 45 s, plus the takeover of f5.');
   expect(scenarioJson(index, report, [], 'en').interruptions).toContainEqual({
-    what: 'f5-2 takes over. It is not known how long that takes',
+    what: 'f5-2 takes over, but the failover time is not known',
     seconds: null,
   });
 });

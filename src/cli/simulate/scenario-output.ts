@@ -30,19 +30,19 @@ import { assumedFactsJson, conditionJson } from '../analyze/analysis-json.ts';
 import { printedName } from '../names.ts';
 
 const texts = localizedTexts({
-  moves: '{endpoint} moves from {from} to {to} in {time}: {why}',
-  appears: '{to} takes {endpoint} in {time}: {why}',
-  justMoves: '{endpoint} moves from {from} to {to} in {time}.',
-  justAppears: '{to} takes {endpoint} in {time}.',
-  both: '{to} also takes {endpoint} in {time}: {why}',
-  justBoth: '{to} also takes {endpoint} in {time}.',
+  moves: '{endpoint} fails over from {from} to {to} in {time}: {why}',
+  appears: '{to} takes over {endpoint} in {time}: {why}',
+  justMoves: '{endpoint} fails over from {from} to {to} in {time}.',
+  justAppears: '{to} takes over {endpoint} in {time}.',
+  both: '{to} also claims {endpoint} in {time}: {why}',
+  justBoth: '{to} also claims {endpoint} in {time}.',
   headline: '{result}. {details}',
-  lost: '{endpoint} was on {from}, and no longer answers: {why}',
-  stuck: '{endpoint} should move from {from} to {to}, but does not: {why}',
+  lost: '{endpoint} was on {from}, and no longer responds: {why}',
+  stuck: '{endpoint} should fail over from {from} to {to}, but does not: {why}',
   stays: '{endpoint} stays on {holder}',
   interruption: '{what}: {time}',
-  other: 'Better answer if {condition}: {sentence}',
-  twice: 'Held on several sides at the same time: {endpoints}',
+  other: 'Better outcome if {condition}: {sentence}',
+  twice: 'Held on more than one side of the partition (split brain): {endpoints}',
 });
 
 const worstFirst: readonly ApiState[] = ['unavailable', 'partial', 'degraded', 'available'];

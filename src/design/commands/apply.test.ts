@@ -161,7 +161,7 @@ describe('changing an element', () => {
   it('names the invalid field', () => {
     expect(refusalText(topology, change({ port: 70_000 }))).toBe('port: Must be at most 65535.');
     expect(refusalText(topology, change({ host: 'gone' }))).toBe(
-      'components[0].host: It refers to “gone”, but there is no such host. Add it, or correct the ID.',
+      'components[0].host: Refers to “gone”, but there is no such host. Add it, or correct the ID.',
     );
     expect(refusalText(topology, change({ priority: Number.NaN }))).toContain('cannot store');
   });
@@ -252,7 +252,7 @@ describe('connecting', () => {
       'Connect the master directly to the etcd cluster',
     );
     expect(reason(bare, 'master-1', 'master-2')).toContain('Masters do not talk');
-    expect(reason(bare, 'worker-1', 'lb-1')).toContain('need no link');
+    expect(reason(bare, 'worker-1', 'lb-1')).toContain('need a link');
     expect(reason(bare, 'kube-vip-1', 'lb-1')).toContain('kube-vip runs on masters');
     expect(reason(bare, 'kube-vip-1', 'master-1')).toContain('already connected');
     expect(reason(bare, 'lb-1', 'lb-1')).toContain('itself');

@@ -13,7 +13,7 @@ const texts = localizedTexts({
   isNew: { en: 'New', as: 'change' },
   isRemoved: 'Removed',
   isChanged: 'Changed',
-  layout: 'Places on the canvas',
+  layout: 'Positions on the canvas',
 });
 
 /** A `Change` with the texts to display it. */

@@ -12,7 +12,7 @@ const texts = localizedTexts({
   from: 'Connections to {name}',
   to: 'Connections from {name}',
   none: 'none',
-  usual: 'the usual ones',
+  usual: 'the defaults',
 });
 
 type Key = 'name' | 'kind' | 'addresses' | 'from' | 'to';

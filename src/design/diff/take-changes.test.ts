@@ -115,5 +115,5 @@ it('ignores the ids of links, and lists another order of zones as the layout', (
   const links = mine.links.map((link, at) => ({ ...link, id: mine.links.at(at - 1)?.id ?? '' }));
   expect(changeRows(mine, { ...mine, links })).toEqual([]);
   const reordered = { ...mine, failureDomains: mine.failureDomains.toReversed() };
-  expect(changeRows(mine, reordered)).toEqual(['Places on the canvas | Changed']);
+  expect(changeRows(mine, reordered)).toEqual(['Positions on the canvas | Changed']);
 });

@@ -12,8 +12,8 @@ import { isNeutralName } from '../model/provenance/suggested-names.ts';
 const texts = localizedTexts({
   label: 'Paste {count} {count|row|rows}',
   noName:
-    'No column holds names, so nothing can be pasted. Choose the name column, or add one with the header “name”.',
-  twice: 'Row {row} already sets this for {name}. Keep one of them.',
+    'Nothing can be pasted, because there is no name column. Select the column that contains the names, or add one with the header “name”.',
+  twice: 'Row {row} already sets this for {name}. Keep only one of the two rows.',
 });
 
 /** The name of the undo step. */

@@ -41,17 +41,18 @@ import { withNormalizedRows } from './whole-rows.ts';
 import { fieldOfHeader, exportedTableFields, readRoles } from './words.ts';
 
 const texts = localizedTexts({
-  empty: 'No rows found. Copy rows with their columns from a spreadsheet.',
+  empty: 'No rows found. Copy the rows from a spreadsheet, including all their columns.',
   prose:
-    'Quorate reads lists of hosts, not sentences. Write one host in each line, with its name, role and site, such as “cp-1, master, Paris”.',
-  pods: 'This is a list of pods, not of hosts. Use the output of “kubectl get nodes -o wide”.',
-  several: 'Several tables in this text list masters. Paste only one of them.',
+    'This looks like prose, not a host list. Enter one host per line with its name, role and site, such as “cp-1, master, Paris”.',
+  pods: 'This is a pod list, not a host list. Use the output of “kubectl get nodes -o wide”.',
+  several: 'This text contains several tables that list masters. Paste only one of them.',
   tooManyRows: 'The list has more than {rows} rows. Paste it in parts.',
   tooManyColumns:
-    'The list has more than {columns} filled columns. Remove those that are not needed.',
+    'The list has more than {columns} non-empty columns. Remove the ones you do not need.',
   tooLong:
     'The list has more than {characters} characters. Remove the columns that are not needed.',
-  tooLongLine: 'A line of the list has more than {line} characters. Put each host on its own line.',
+  tooLongLine:
+    'A line in the list is longer than {line} characters. Put each host on its own line.',
 });
 
 /** Whether Quorate itself wrote the table. Then empty cells are really empty, not merged. */

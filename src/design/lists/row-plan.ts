@@ -142,7 +142,7 @@ export class RowPlan {
     const isListed = host !== undefined && this.listed.has(host.id);
     if (this.#isWhole && isListed && host.failureDomain && place && place !== host.failureDomain)
       refuseCommand(
-        { en: 'Another row gives {name} a different location. Correct one of them.' },
+        { en: 'Another row puts {name} in a different location. Correct one of the two rows.' },
         { name: hostNameOf(row) },
       );
     // A host can have a row for each of its addresses.
@@ -258,7 +258,7 @@ export class RowPlan {
     if (kind !== stated && this.#balancer && /ingress/i.test(name)) return;
     if (kind !== stated && endpoints.some(({ id }) => this.listed.has(id)))
       refuseCommand({
-        en: 'No load balancer holds this second VIP. Skip the row, or add load balancers.',
+        en: 'There is no load balancer to hold this second VIP. Skip the row, or add load balancers.',
       });
     const alike = endpoints.filter((each) => each.kind === kind || (isOpen && each.kind !== 'vip'));
     const own =

@@ -51,7 +51,7 @@ describe('readEncodedTopology', () => {
   });
 
   it('explains what is wrong with a text without a design', () => {
-    expect(errorText('flowchart LR')).toMatch(/The link contains no Quorate design/);
+    expect(errorText('flowchart LR')).toMatch(/The link does not contain a Quorate design/);
     expect(errorText('quorate2:abcd')).toMatch(/newer version of Quorate \(format 2,/);
     expect(errorText(carriedPrefix)).toMatch(/damaged/);
     expect(errorText(`${carriedPrefix}<script>`)).toMatch(/damaged/);

@@ -13,9 +13,9 @@ import { carriedPrefix, inflateBase64Url } from './carried-word.ts';
 const anyVersion = /^quorate(\d+):/;
 
 const texts = localizedTexts({
-  none: '{file} contains no Quorate design. It should start with “quorate1:”. Copy all of it.',
+  none: '{file} does not contain a Quorate design. The text should start with “quorate1:”. Make sure that you copy all of it.',
   newer:
-    '{file} was created with a newer version of Quorate (format {version}, this version reads 1). Update Quorate, or ask for the topology file.',
+    '{file} was created with a newer version of Quorate (format {version}, but this version reads only format 1). Update Quorate, or ask for the topology file.',
   damaged: '{file} is damaged or incomplete. Copy all of it again.',
   tooLarge:
     '{file} is larger than 20 MB when unpacked and was not read. Ask for the topology file.',

@@ -33,13 +33,15 @@ export const serviceKinds: Readonly<Record<ServiceKind, ServiceKindTraits>> = {
     title: { en: 'Monitoring' },
     words: ['monitoring', 'prometheus', '监控'],
     to: ['hosts 9100'],
-    impact: { en: 'It collects no metrics and sends no alerts.' },
+    impact: { en: 'No metrics are collected and no alerts are sent.' },
   },
   registry: {
     title: { en: 'Image registry' },
     words: ['registry', 'harbor', 'quay', '镜像仓库'],
     from: ['nodes 443'],
-    impact: { en: 'Pods that use its images start only on nodes that already have them.' },
+    impact: {
+      en: 'Pods that use its images can start only on nodes that have already pulled them.',
+    },
   },
   proxy: {
     title: { en: 'HTTP proxy' },
@@ -57,7 +59,9 @@ export const serviceKinds: Readonly<Record<ServiceKind, ServiceKindTraits>> = {
     title: { en: 'Backup', as: 'service' },
     words: ['backup', 'backups', '备份'],
     from: ['etcd 443'],
-    impact: { en: 'New backups cannot be stored there, and its backups cannot be restored.' },
+    impact: {
+      en: 'New backups cannot be stored there, and existing ones cannot be restored from it.',
+    },
   },
   dns: {
     title: { en: 'DNS' },
@@ -69,7 +73,7 @@ export const serviceKinds: Readonly<Record<ServiceKind, ServiceKindTraits>> = {
     title: { en: 'NTP' },
     words: ['ntp', 'chrony', 'time server', '时间同步'],
     from: ['hosts udp/123'],
-    impact: { en: 'The clocks of the hosts slowly drift apart.' },
+    impact: { en: 'The hosts’ clocks slowly drift apart.' },
   },
   other: { title: { en: 'Service', as: 'around the cluster' }, words: [] },
 };

@@ -112,7 +112,7 @@ describe('a zip from another source', () => {
     expect(errorText(strToU8('hello'))).toContain('not a valid zip');
     const whole = writeLibraryZip([design(1), design(2)]);
     expect(errorText(whole.slice(0, whole.length - 30))).toContain('not a valid zip');
-    expect(errorText(zipSync({ 'a.txt': strToU8('a') }))).toContain('contains no designs');
+    expect(errorText(zipSync({ 'a.txt': strToU8('a') }))).toContain('does not contain any designs');
   });
 
   it('is refused before unpacking if it is too large', () => {

@@ -69,10 +69,10 @@ const entryTime = new Date(1980, 0, 1);
 
 const texts = localizedTexts({
   broken: '{file} is not a valid zip. It may be incomplete. Download or copy it again.',
-  none: '{file} contains no designs. Choose a zip made with “Export all”, or one with *.topology.json files.',
+  none: '{file} does not contain any designs. Choose a zip made with “Export all”, or one with *.topology.json files.',
   tooMany: '{file} contains more than {designs} designs. Import it in parts.',
   tooMuch:
-    '{file} was not read, because it contains a design above {one} MB, or more than {total} MB in total. Import it in parts.',
+    '{file} was not read, because it contains a design larger than {one} MB, or more than {total} MB in total. Import it in parts.',
 });
 
 /**

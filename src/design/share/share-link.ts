@@ -27,7 +27,7 @@ export type ShareLink =
     };
 
 const tooLong: Localized = {
-  en: 'The link would be {length} characters long. Not all browsers open links above {limit}. Save the design to a file and send that.',
+  en: 'The link would be {length} characters long, and some browsers cannot open links longer than {limit} characters. Save the design to a file and send that instead.',
 };
 
 /**

@@ -20,7 +20,7 @@ export function kubernetesRelease({
     notes.push(
       message(
         {
-          en: 'Kubernetes {version} has no patch version, so {tag} is used. Choose the latest patch.',
+          en: 'Kubernetes {version} does not specify a patch version, so {tag} is used. Choose the latest patch release.',
         },
         { version: kubernetesVersion, tag },
       ),

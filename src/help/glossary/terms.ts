@@ -17,7 +17,7 @@ function localizedTerm({ id, sources, related, ...texts }: WrittenTerm): Term {
 
 /** All glossary terms by group, in display order. */
 export const termGroups: readonly TermGroup[] = [
-  { id: 'ideas', name: { en: 'What the verdict says' }, terms: ideaTerms.map(localizedTerm) },
+  { id: 'ideas', name: { en: 'Terms in the verdict' }, terms: ideaTerms.map(localizedTerm) },
   { id: 'machines', name: { en: 'Components and hosts' }, terms: hostTerms.map(localizedTerm) },
   { id: 'places', name: { en: 'Failure domains' }, terms: placeTerms.map(localizedTerm) },
   { id: 'endpoints', name: { en: 'Endpoints and links' }, terms: endpointTerms.map(localizedTerm) },

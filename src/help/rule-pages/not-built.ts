@@ -3,33 +3,37 @@ import { localizedTexts } from '../../design/model/message.ts';
 /** Checks that were considered but not built, by the ID that they would have, with the reason. */
 export const notBuilt = localizedTexts({
   'etcd/timing-not-uniform':
-    'The model has one heartbeat interval and one election timeout for a cluster, so members cannot differ.',
+    'A design has one heartbeat interval and one election timeout per etcd cluster, so the members cannot have different values.',
   'etcd/server-cert-eku':
-    'pki/gen-certs.sh writes both extended key usages into every server and peer certificate; kubeadm does so for stacked etcd.',
+    'pki/gen-certs.sh writes both extended key usages into every server and peer certificate. kubeadm does the same for stacked etcd.',
   'etcd/peer-cert-ip':
-    'The certificates list every valid address of the host, the advertised one among them, as they come from the same design.',
+    'The certificates are generated from the same design, so they list all of the host’s valid addresses, including the advertised one.',
   'etcd/cert-loopback': '127.0.0.1, ::1 and localhost are always in the server certificate.',
-  'etcd/flag-and-env': 'The exported unit starts etcd without any flag; all options are variables.',
+  'etcd/flag-and-env':
+    'The exported systemd unit starts etcd without flags. All options are set through environment variables.',
   'lb/vrrp-auth-long':
-    'Neither the model nor the bundle ever holds a VRRP password; who wants one adds it on the hosts.',
+    'Neither the design nor the bundle ever contains a VRRP password. If you want one, add it on the hosts.',
   'lb/script-insecure':
-    'install.sh puts the check in place as root with mode 0755, in a folder of root.',
+    'install.sh installs the check script as root with mode 0755, in a directory owned by root.',
   'lb/backend-is-vip':
-    'Back ends are masters, at the addresses of their hosts; a host with the VIP’s address is told by lb/vip-is-host-ip.',
-  'lb/backend-name': 'HAProxy and NGINX are always given addresses.',
+    'Backends are always masters, reached at their host addresses. lb/vip-is-host-ip reports a host that has the same address as the VIP.',
+  'lb/backend-name': 'The HAProxy and NGINX config files always use IP addresses for backends.',
   'lb/nginx-stream':
     'The exported nginx.conf always loads the stream module, and install.sh installs its package.',
   'lb/kube-vip-super-admin':
-    'The runbook switches kube-vip on the first master to super-admin.conf before kubeadm init and back afterwards.',
-  'lb/kube-vip-legacy': 'The exported manifest has the current variables, address and vip_subnet.',
+    'The runbook switches kube-vip on the first master to super-admin.conf before kubeadm init, and switches it back afterwards.',
+  'lb/kube-vip-legacy':
+    'The exported manifest uses the current variable names: address and vip_subnet.',
   'control-plane/sans-missing':
     'certSANs are derived from the design: its endpoint, VIPs, load balancers and masters.',
   'control-plane/init-through-lb':
-    'The runbook starts the load balancers before kubeadm init; where a master cannot reach itself through one, lb/hairpin says so.',
+    'The runbook starts the load balancers before kubeadm init. lb/hairpin reports a master that cannot reach itself through a load balancer.',
   'control-plane/cert-key-ttl':
-    'The model has no schedule of joins, and every join gets a fresh token and certificate key.',
-  'network/node-ip-ambiguous': 'The bundle always writes advertiseAddress and node-ip.',
-  'security/ca-key-spread': 'The CA key of etcd never leaves pki/out; no host’s folder holds it.',
-  'security/unsafe-skip-ca': 'join.yaml always has caCertHashes, filled in on site.',
-  'security/lb-admin-conf': 'No file of a load balancer holds a kubeconfig.',
+    'A design does not specify when nodes join, and every join gets a fresh token and certificate key.',
+  'network/node-ip-ambiguous': 'The bundle always sets advertiseAddress and node-ip.',
+  'security/ca-key-spread':
+    'The etcd CA key never leaves pki/out. It is not copied to any host’s directory.',
+  'security/unsafe-skip-ca':
+    'join.yaml always includes caCertHashes, which is filled in during installation.',
+  'security/lb-admin-conf': 'The load balancer files never contain a kubeconfig.',
 });

@@ -11,10 +11,10 @@ import { pageWords, severityNames } from './words.ts';
 const texts = localizedTexts({
   title: 'Rules',
   count:
-    'Quorate checks every design with these {count} rules. A problem that makes the verdict red is always an error, even if its rule has a lower severity.',
-  more: 'For the reason and the sources of a rule, press `R` in the designer, or run `quorate rules etcd/two-members`.',
+    'Quorate checks every design against these {count} rules. A problem that makes the verdict red is always an error, even if its rule has a lower severity.',
+  more: 'To see a rule’s rationale and sources, press `R` in the designer, or run `quorate rules etcd/two-members`.',
   problem: 'Problem',
-  notBuilt: 'Checks that are not built',
+  notBuilt: 'Checks that are not implemented',
   notBuiltText: '{count} more checks were considered and rejected.',
   reason: 'Reason',
 });

@@ -79,7 +79,7 @@ describe('a page', () => {
     for (const line of [
       `# ${rule.title.en}`,
       '| Rule | lb/vrid-range |',
-      '| Profile | Applies from the production profile. From the multi-zone profile, the severity is error if it is \\| odd. |',
+      '| Profile | Applies to the production profile and stricter ones. With the multi-zone profile or a stricter one, the severity is error if it is \\| odd. |',
       '| Time of a &lt;b&gt; | 250 ms |',
       '## A bad design',
       '## A good design',

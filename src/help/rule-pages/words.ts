@@ -53,9 +53,9 @@ export const pageWords = localizedTexts({
 
 const profileTexts = localizedTexts({
   always: 'Applies to every profile.',
-  since: 'Applies from the {profile} profile.',
-  raised: 'From the {profile} profile, the severity is {to}.',
-  raisedWhere: 'From the {profile} profile, the severity is {to} if {where}.',
+  since: 'Applies to the {profile} profile and stricter ones.',
+  raised: 'With the {profile} profile or a stricter one, the severity is {to}.',
+  raisedWhere: 'With the {profile} profile or a stricter one, the severity is {to} if {where}.',
 });
 
 /** Display names of the profiles, as in the inspector. In English they equal the stored values. */
@@ -75,7 +75,7 @@ export function severityText(rule: Rule, { severities }: RuleExample, language: 
   return renderText(sometimes, language, { severity, others: joinWithOr(names) });
 }
 
-const partlyFixed: Localized = { en: '{kinds} (some problems have none)' };
+const partlyFixed: Localized = { en: '{kinds} (some problems have no fix)' };
 
 function renderText(text: Localized, language: Language, data: MessageData): string {
   return renderMessage(message(text, data), language);

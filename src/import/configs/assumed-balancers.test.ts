@@ -10,8 +10,8 @@ controlPlaneEndpoint: 10.0.0.100:6443
 `;
 
 it.each([
-  ['nothing listens on port 6443 of lb-1', haproxyFile({ bind: '*:8443' })],
-  ['lb-1 serves no client', `defaults\n  mode http\n${haproxyFile()}`],
+  ['nothing is listening on port 6443 on lb-1', haproxyFile({ bind: '*:8443' })],
+  ['lb-1 does not serve any clients', `defaults\n  mode http\n${haproxyFile()}`],
 ])('blames no assumed load balancer: %s', async (reason, haproxy) => {
   const { topology } = await importFiles({
     'haproxy.cfg': haproxy,
@@ -19,7 +19,7 @@ it.each([
     'kubeadm.yaml': kubeadmFile,
   });
   const { sentence } = judge(indexTopology(topology));
-  expect(renderMessage(sentence, 'en')).toBe(`No request reaches a working API: ${reason}`);
+  expect(renderMessage(sentence, 'en')).toBe(`The API is unavailable: ${reason}`);
 });
 
 const nginxFile = (listen: string): string => `stream {

@@ -67,7 +67,7 @@ describe('NGINX', () => {
     ["'EOF'", false],
   ])('loses its variables after <<%s: %s', async (word, isLost) => {
     const { notes } = await importFiles({ 'setup.sh': `cat >nginx.conf <<${word}\n${nginx}EOF\n` });
-    expect(notes.includes('replaces $remote_addr with nothing')).toBe(isLost);
+    expect(notes.includes('expands $remote_addr to an empty string')).toBe(isLost);
   });
 });
 
@@ -151,7 +151,7 @@ describe('kubeadm', () => {
     ['', 'no controlPlaneEndpoint'],
     [
       'controlPlaneEndpoint: master01\napiServer: { certSANs: [master01, master02] }',
-      'name of one master',
+      'name of a single master',
     ],
     ['networking: { podSubnet: 10.244.1.0/16 }', 'Kubernetes uses 10.244.0.0/16'],
     ['etcd: { local: { imageTag: 3.5.12-0 } }', 'imageTag sets etcd 3.5.12'],

@@ -99,7 +99,7 @@ spec:
 it('shows a VIP by BGP as a load balancer run by others', async () => {
   const { topology, endpoints } = await importFiles(kubeVipFiles('bgp_enable'));
   expect(endpoints).toEqual(['external-lb 10.0.0.100']);
-  expect(printedVerdict(topology)).toMatch(/^Survives.*routers drop a failed master/);
+  expect(printedVerdict(topology)).toMatch(/^Survives.*routers withdraw a failed master’s route/);
 });
 
 it('knows the version of kube-vip that never fails over', async () => {

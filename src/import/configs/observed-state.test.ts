@@ -94,7 +94,7 @@ describe('what etcd prints', () => {
   ])('counts the alarm %s, unless it may be cleared', async (alarm, why) => {
     const text = linePerServer((n) => `${statusRow(n)}memberID:1 alarm:${alarm}`);
     const read = await importWithEtcdctlOutput(text);
-    expect(verdictOf(read.topology)).toBe(`No request reaches a working API: ${why}.`);
+    expect(verdictOf(read.topology)).toBe(`The API is unavailable: ${why}.`);
     expect([...new Set(read.alarms)]).toEqual(['etcd-alarm']);
     for (const later of [
       linePerServer(statusRow),
@@ -183,7 +183,7 @@ it('stops a member with its k3s, also if another server has none', async () => {
     ...serverConfigFiles((n) => `disable-etcd: ${n === 3}`),
     's2/etc/quorate/collected.txt': '# Collected by Quorate.\nhost s2\nstopped k3s\n',
   });
-  expect(verdictOf(read.topology)).toContain('No request reaches a working API');
+  expect(verdictOf(read.topology)).toContain('The API is unavailable');
 });
 
 it('names a host once if several of its parts have stopped', async () => {

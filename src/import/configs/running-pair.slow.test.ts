@@ -152,7 +152,7 @@ describe('a health check counts by its result', () => {
     const { problems, unknown, failover, moves, follows, hostLost } = await analysePair([script]);
     expect(problems).toEqual([]);
     expect(unknown).toEqual([
-      expect.stringMatching(/not known what \/etc\/keepalived\/check_api\.sh checks/),
+      expect.stringMatching(/Quorate cannot tell what \/etc\/keepalived\/check_api\.sh checks/),
     ]);
     expect([failover.api, moves, hostLost.api]).toEqual(['unavailable', 0, 'available']);
     expect(follows).toContain('it is not known whether');

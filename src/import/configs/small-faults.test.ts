@@ -32,7 +32,7 @@ it.each([
   ],
   ['only one node', kubeadmConfig('${vip}:6443'), kubeadmConfig('${vip}:6443', mask)],
   ['only one node', kubeadmConfig('api:6443'), kubeadmConfig('api:6443', mask)],
-  ['no longer has enable-v2', etcdEnvFile(true), etcdEnvFile(false)],
+  ['no longer supports enable-v2', etcdEnvFile(true), etcdEnvFile(false)],
 ])('says “%s” only about the file with that fault', async (words, wrong, right) => {
   expect(await notesOrError(wrong)).toContain(words);
   expect(await notesOrError(right)).not.toContain(words);

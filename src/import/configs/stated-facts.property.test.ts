@@ -66,7 +66,7 @@ it('blames the only etcd member in use, and not the kube-vip that fails with it'
   const list = `name,ip,role\n${three.map((n) => `m${n},10.0.0.1${n},master\n`).join('')}api,10.0.0.9,kube-vip\n`;
   const { topology } = await importFiles({ ...Object.fromEntries(files), 'hosts.csv': list });
   expect(renderMessage(judge(indexTopology(topology)).sentence, 'en')).toContain(
-    'the masters use no other etcd member',
+    'the masters have no other etcd member to use',
   );
 });
 
@@ -207,7 +207,7 @@ it.each([
     { ClusterConfiguration: { etcd: { local: { dataDir: '/data/etcd' } } } },
     'etcd.local.dataDir',
   ],
-  ['/data/m#', undefined, 'not all etcd members have the data folder /data/m1'],
+  ['/data/m#', undefined, 'not all etcd members use the data directory /data/m1'],
 ])(
   'keeps the data folder %s of etcd.service if all members have it',
   async (folder, kept, note) => {

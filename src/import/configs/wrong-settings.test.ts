@@ -111,7 +111,7 @@ it('says in the verdict that certificates lack the VIP, unless clients use a nam
 
 it('names the error in the verdict if all masters advertise the VIP', async () => {
   const flag = `tls-san: [${vip}]\nkube-apiserver-arg: [advertise-address=${vip}]`;
-  expect((await importWithVerdict(rke2ClusterFiles(() => flag))).said).toContain('Has an error');
+  expect((await importWithVerdict(rke2ClusterFiles(() => flag))).said).toContain('Design error');
 });
 
 it.each([

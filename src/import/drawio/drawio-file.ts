@@ -18,12 +18,12 @@ import {
 
 const texts = localizedTexts({
   damaged: 'This draw.io drawing is damaged or too large. Open it in draw.io and save it again.',
-  tooDeep: 'This page has more than {most} boxes inside each other, and was not read.',
+  tooDeep: 'This page has boxes nested more than {most} levels deep, and was not read.',
   empty: 'This draw.io drawing has no shapes.',
   morePages:
-    'Quorate reads {most} pages of a draw.io file, and did not read {names}. Save {count|this page|these pages} in another file.',
+    'Quorate reads at most {most} pages of a draw.io file, so it did not read {names}. Save {count|this page|these pages} in another file.',
   services:
-    'The services in this diagram were not imported. To keep them, open the design file, or export the diagram with “Include the design”.',
+    'The services in this diagram were not imported. To keep them, open the design file, or export the diagram with “Embed the design”.',
   tooMany: 'This page has more than {most} shapes and lines, and was not read.',
 });
 

@@ -76,7 +76,7 @@ it('gives no vote to a shape that has none', async () => {
       const { voters, verdict } = await outcomeOf(sketch);
       const members = sketch.stacked + sketch.witnesses;
       expect(voters[0]).toBeLessThanOrEqual(members);
-      expect(members > 2 || verdict.includes('only 1 of 2 etcd members')).toBe(true);
+      expect(members > 2 || verdict.includes('etcd loses quorum (1 of 2 members')).toBe(true);
     }),
     { numRuns: 60 },
   );

@@ -269,13 +269,13 @@ it.each(['3x NVMe', 'NVMe x3'])('does not read “%s” below a host as three ho
 it('asks about a box that may be the one host of all members', async () => {
   expect(await outcomeOf(twoMasters, box('server-9', threeMembers), 'a & b --> E')).toMatchObject({
     colour: 'amber',
-    verdict: saying('“server-9” is no hypervisor'),
+    verdict: saying('“server-9” is not a hypervisor'),
   });
 });
 
 it('does not ask about a box because of the boxes inside the masters', async () => {
   const { verdict } = importOutcome(await openText(sampleDocumentDiagrams()[3]!, 'seed.mmd'));
   expect(verdict).toBe(
-    'Fails if lb is lost, unless there is a second load balancer. If so: Survives any one host.',
+    'Fails if lb is lost, unless there is a second load balancer. If so: Survives the loss of any one host.',
   );
 });

@@ -101,7 +101,7 @@ describe('reference drawings', () => {
       expect.objectContaining({ kind: 'vip', address: '', members: ['lb-1', 'lb-2'] }),
     ]);
     expect(topology.links).toEqual([]);
-    expect(notesOf(pair)).toMatch('allows HAProxy or NGINX. HAProxy is assumed');
+    expect(notesOf(pair)).toMatch('could mean either HAProxy or NGINX. HAProxy is assumed');
     expect(notesOf(pair)).toMatch('The diagram has no address for VIP vip-1');
     expect(notesOf(pair)).toMatch('LB1 110, LB2 100');
   });
@@ -311,7 +311,7 @@ describe('other drawings', () => {
         'lb --> db',
       ),
     );
-    expect(notes).toMatch('saved as notes with their lines: Users, Firewall');
+    expect(notes).toMatch('saved as notes: Users, Firewall');
     expect(notes).toMatch('no line from Load balancer to a master');
     expect(notes).toMatch('The label of etcd 集群 is plural');
     expect(notes).toMatch('skipped: Load balancer → etcd 集群');
@@ -324,7 +324,7 @@ describe('other drawings', () => {
       ['v[VIP] --> a[Server 1] & b[Server 2]', 'a --> c[K8s cluster 1]', 'b --> d[K8s cluster 2]'],
     ],
     [
-      'parts of a program',
+      'software components',
       [
         'subgraph Single binary',
         'api[kube-apiserver] --> db[etcd]',

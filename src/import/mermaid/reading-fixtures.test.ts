@@ -21,7 +21,7 @@ function formatKindAndCount({ readAs: as, count }: ImportedShape): string {
 
 const reasons: Readonly<Record<string, RegExp>> = {
   pipeline: /a deployment pipeline \(/,
-  application: /the requests of an application \(/,
+  application: /an application’s request flow \(/,
   database: /a database cluster \(/,
   any: /^This flowchart (?:is not about a control plane|shows (?:a procedure|a deployment|a database|the requests))/,
 };

@@ -9,14 +9,14 @@ import {
 const texts = localizedTexts({
   refused: '{file} is {kind}. {bring}',
   nodes:
-    'Quorate cannot read the hosts from it. Import the output of “kubectl get nodes -o json”, a table of the hosts, or the load balancer’s config.',
-  inventory: 'Import its inventory, together with the folder group_vars.',
-  files: 'Import the files that it uses or makes, such as haproxy.cfg and keepalived.conf.',
+    'Quorate cannot read the hosts from it. Import the output of “kubectl get nodes -o json”, a host list, or the load balancer’s config.',
+  inventory: 'Import its inventory, together with the group_vars directory.',
+  files: 'Import the files that it uses or generates, such as haproxy.cfg and keepalived.conf.',
   drawing:
-    'Quorate cannot read this kind of diagram. Import a table of the hosts, a draw.io drawing or a Mermaid diagram.',
+    'Quorate cannot read this kind of diagram. Import a host list, a draw.io drawing or a Mermaid diagram.',
   workbook:
-    'Quorate reads only workbooks in the format .xlsx, without a password. Save it in that format, or copy the rows of the hosts and paste them.',
-  rows: 'Quorate cannot read it. If it has a table of the hosts, copy the rows and paste them.',
+    'Quorate reads only .xlsx workbooks that are not password-protected. Save it in that format, or copy and paste the rows that list the hosts.',
+  rows: 'Quorate cannot read it. If it contains a host list, copy and paste the rows.',
 });
 
 interface ForeignKind {
@@ -38,7 +38,7 @@ const foreignKinds: readonly ForeignKind[] = [
   },
   {
     marks: [/^["']?apiVersion["']?\s*:\s*["']?(?:[a-z]+\.)?cluster\.x-k8s\.io\//m],
-    kind: { en: 'an object of Cluster API' },
+    kind: { en: 'a Cluster API object' },
     bring: texts.nodes,
   },
   {
@@ -63,7 +63,7 @@ const foreignKinds: readonly ForeignKind[] = [
   },
   {
     marks: [/^masterHosts:/m, /^virtualIp:/m],
-    kind: { en: 'the input of dorycli' },
+    kind: { en: 'a dorycli input file' },
     bring: texts.files,
   },
   {

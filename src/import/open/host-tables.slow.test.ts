@@ -239,7 +239,7 @@ describe('a column of programs', () => {
       ),
     );
     expect(members).toHaveLength(2);
-    expect(notes).toContain('Quorate did not find out where etcd runs');
+    expect(notes).toContain('Quorate could not determine where etcd runs');
   });
 });
 

@@ -126,5 +126,5 @@ it.each([
   '机器如下：\nmaster三台：10.0.0.1、10.0.0.2、10.0.0.3\n都是物理机',
 ])('asks for one host in each line instead of %j', (text) => {
   const reading = readTable(text);
-  expect(!reading.ok && renderMessage(reading.message, 'en')).toContain('one host in each line');
+  expect(!reading.ok && renderMessage(reading.message, 'en')).toContain('one host per line');
 });

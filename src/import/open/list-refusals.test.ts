@@ -54,7 +54,7 @@ it.each([
   ['Several tables', masterTables(['# Oslo', 'a1'], ['# Bergen', 'b1'])],
   ['Several tables', masterTables(['# Oslo', 'a1 a2'], ['# Bergen', 'a1'])],
   ['Several tables', masterTables(['# Masters', 'a1 a2'], ['# Control plane', 'b1'])],
-  ['A line of the list', `a1,${'x'.repeat(20_000)}`],
+  ['A line in the list', `a1,${'x'.repeat(20_000)}`],
 ])('refuses a text with “%s”', (reason, text) => {
   expect(() => parsePastedTable(text)).toThrow(reason);
 });

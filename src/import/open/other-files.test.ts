@@ -66,7 +66,7 @@ describe('an Excel workbook', () => {
   });
 
   it.each([
-    [buildWorkbook({ Costs: [['Item', 'Price']] }), 'No sheet of file lists hosts'],
+    [buildWorkbook({ Costs: [['Item', 'Price']] }), 'No sheet in file lists hosts'],
     [zipSync({ 'xl/workbook.xml': strToU8('<workbook/>') }), 'damaged workbook'],
     [
       zipSync({

@@ -46,7 +46,7 @@ describe.each([withAddresses, withoutAddresses, withoutOuterBars])('the table %o
   it('is named beside a diagram that agrees', async () => {
     const { colour, requests } = await outcomeOf(table(3), cluster);
     expect(colour).toBe('green');
-    expect(requests[0]).toContain('did not use the hosts in the table in line 3');
+    expect(requests[0]).toContain('did not use the hosts in the table at line 3');
   });
 
   it('makes a diagram with other numbers incomplete, also after a correction', async () => {
@@ -71,7 +71,7 @@ describe.each([withAddresses, withoutAddresses, withoutOuterBars])('the table %o
 describe.each([ranges, '<table>\n<tr><td>cp-1</td><td>master</td></tr>\n</table>\n'])(
   'an unreadable table is named: %j',
   (table) => {
-    const named = 'Quorate did not read the table in line 3, which may list hosts.';
+    const named = 'Quorate did not read the table at line 3, which may list hosts.';
 
     it('beside a cluster', async () => {
       expect((await outcomeOf(table, cluster)).requests).toContain(named);

@@ -12,7 +12,7 @@ export type PictureFileKind = 'png' | 'pdf' | 'svg' | 'html' | 'asciidoc';
 
 const texts = localizedTexts({
   nothing:
-    '{file} contains no Quorate design. Open the design file instead. To make a picture that opens, turn on Export › Picture options › Include the design, or add --design to quorate render.',
+    '{file} does not contain a Quorate design. Open the design file instead. To make a picture that Quorate can open, turn on Export › Picture options › Embed the design, or add --design to quorate render.',
 });
 
 const pngKeyword = 'Quorate';

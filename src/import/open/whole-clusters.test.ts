@@ -12,9 +12,9 @@ import { judge } from '../../verdict/judge/judge.ts';
 const folder = path.join(import.meta.dirname, '__fixtures__/clusters');
 const importFixture = (name: string) => importFiles(textsInFolder(path.join(folder, name)));
 
-const survives = /^Survives any one host\./;
+const survives = /^Survives the loss of any one host\./;
 const needsSecond = /^Fails if lb-1 is lost, unless there is a second load balancer\./;
-const outageVerdict = (why: string): string => `No request reaches a working API: ${why}.`;
+const outageVerdict = (why: string): string => `The API is unavailable: ${why}.`;
 const installedBy = (installer: string) => ({ topology: { cluster: { installer } } });
 const three = { length: 3 };
 
@@ -48,7 +48,7 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
   ],
   'k0sctl-vip': [survives, [], { endpoints: ['kube-vip 10.0.0.10', 'node-proxy'] }],
   'k3s-agents': [
-    /^Survives any one host for the nodes /,
+    /^Survives the loss of any one host for the nodes /,
     [],
     { endpoints: ['node-proxy'], ...installedBy('k3s') },
   ],
@@ -58,12 +58,12 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
     { balancers: three, topology: { hosts: { length: 5 } } },
   ],
   'kube-vip-other-port': [
-    outageVerdict('nothing listens on port 8443 of api-vip'),
+    outageVerdict('nothing is listening on port 8443 on api-vip'),
     ['control-plane/endpoint-port'],
   ],
   'kubespray-external': [/, if a redundant load balancer answers at/, [], installedBy('kubespray')],
   'kubespray-node-proxy': [
-    /^Survives any one host for the nodes /,
+    /^Survives the loss of any one host for the nodes /,
     [],
     { topology: { cluster: { serviceSubnets: ['10.233.0.0/18'] } } },
   ],
@@ -82,7 +82,7 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
   'no-track-script': [/^Fails if HAProxy on lb1 stops/, ['lb/check-missing']],
   'nopreempt-weight': [/^Fails if HAProxy on lb1 stops/, ['lb/nopreempt-weight']],
   'playbook-with-vip': [
-    /^Not confirmed: 1 point of the import\. Fails if HAProxy on edge1 stops/,
+    /^Not confirmed: 1 item from the import\. Fails if HAProxy on edge1 stops/,
     ['lb/check-missing', 'lb/tcp-check'],
     {
       members: three,
@@ -100,7 +100,7 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
     },
   ],
   'rke2-advertise-address': [
-    /^Not confirmed: .* Survives any one host\./,
+    /^Not confirmed: .* Survives the loss of any one host\./,
     ['control-plane/bind-address'],
     { leftOut: ['unjudged advertise-address'] },
   ],
@@ -110,18 +110,22 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
     installedBy('rke2'),
   ],
   'rke2-readyz': [
-    outageVerdict('the health check of lb1 fails on rs1, rs2, rs3'),
+    outageVerdict('the health check on lb1 fails on rs1, rs2, rs3'),
     ['lb/readyz-anonymous'],
   ],
   'rke2-stopped': [/^Fails if kube-apiserver on srv1 stops/, ['lb/kube-vip-stays']],
-  'rke2-without-endpoint': [/^Survives any one host/, [], { endpoints: ['node-proxy'] }],
+  'rke2-without-endpoint': [
+    /^Survives the loss of any one host/,
+    [],
+    { endpoints: ['node-proxy'] },
+  ],
   'second-vip-for-ingress': [
     survives,
     ['lb/tcp-check'],
     { balancers: { length: 2 }, endpoints: ['vip 10.0.0.10'] },
   ],
   'talos-without-port': [
-    outageVerdict('nothing listens on port 443 of api-vip'),
+    outageVerdict('nothing is listening on port 443 on api-vip'),
     ['control-plane/endpoint-port'],
     installedBy('talos'),
   ],
@@ -174,9 +178,9 @@ it('has an answer for each folder', () => {
 });
 
 it.each([
-  ['endpoint-without-port', 'clients reach only the API server on cp1'],
-  ['keepalived-daemonset', 'cp1 keeps api-vip without a working API server'],
-  ['rke2-stopped', 'srv1 keeps api-vip without a working API server'],
+  ['endpoint-without-port', 'clients can reach only the API server on cp1'],
+  ['keepalived-daemonset', 'cp1 still holds api-vip although its API server is not working'],
+  ['rke2-stopped', 'srv1 still holds api-vip although its API server is not working'],
 ])('says why one stopped program takes the API of %s down', async (name, reason) => {
   const index = indexTopology((await importFixture(name)).topology);
   const verdict = computeTolerance(index);

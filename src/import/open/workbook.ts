@@ -11,11 +11,11 @@ import { sheetPaths, trimSheetToLimits, mergedCellsIn, type MergedCells } from '
 const texts = localizedTexts({
   damaged: '{file} is a damaged workbook. Open it in Excel and save it again.',
   tooLarge:
-    '{file} has more than 20 MB of cells and was not read. Copy the rows of the hosts, and paste them.',
+    '{file} has more than 20 MB of cell data and was not read. Copy and paste the rows that list the hosts.',
   tooLong:
-    '{file} lists hosts in more than {rows} rows or {columns} columns, and was not read. Copy the rows and columns of the cluster, and paste them.',
+    'The host list in {file} has more than {rows} rows or {columns} columns, and was not read. Copy and paste only the rows and columns for this cluster.',
   noHosts:
-    'No sheet of {file} lists hosts with their names, addresses and roles. Copy the rows and paste them, to choose the columns yourself.',
+    'No sheet in {file} lists hosts with their names, addresses and roles. To choose the columns yourself, copy and paste the rows.',
 });
 
 export const damagedWorkbook = texts.damaged;

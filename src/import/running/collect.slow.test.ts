@@ -270,8 +270,8 @@ describe('collect.sh on installed hosts, and the comparison', () => {
     hosts.removeFromHost(third, undefined, 'kube-scheduler');
     expect((await compareWithDesign(bank, collect().files)).differences).toEqual([
       expect.stringMatching(/^kube-apiserver on \S+2: --encryption-provider-config is missing/),
-      expect.stringMatching(/^kube-apiserver on \S+3: The host does not have it/),
-      expect.stringMatching(/^kube-scheduler on \S+3: It does not run/),
+      expect.stringMatching(/^kube-apiserver on \S+3: Not found on the host/),
+      expect.stringMatching(/^kube-scheduler on \S+3: It is not running/),
     ]);
   });
 
@@ -307,9 +307,9 @@ describe('collect.sh on installed hosts, and the comparison', () => {
         (name) => `haproxy on ${name}: Backend master-3 is missing. The design has port 6443.`,
       ),
       open: expect.arrayContaining([
-        'collect.sh got no answer to “kubectl get nodes” on master-1.',
-        'master-2: No file of kube-apiserver was read.',
-        `collect.sh did not reach ${third}, so the files of this host are missing.`,
+        'collect.sh got no response to “kubectl get nodes” on master-1.',
+        'master-2: No kube-apiserver files were read.',
+        `collect.sh could not reach ${third}, so that host’s files are missing.`,
       ]),
       removed: 0,
     });
@@ -330,7 +330,7 @@ describe('collect.sh on installed hosts, and the comparison', () => {
     hosts.edit(balancers[0]!, '/etc/keepalived/chk_lb.sh', () => '#!/bin/sh\nexit 0\n');
     expect((await compareWithDesign(guarded, collect().files)).differences).toEqual([
       expect.stringMatching(/^keepalived on lb-1: .*[Cc]heck/),
-      'keepalived on lb-2: The VRRP password differs from that on lb-1.',
+      'keepalived on lb-2: The VRRP password differs from the one on lb-1.',
     ]);
   });
 

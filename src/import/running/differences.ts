@@ -15,7 +15,7 @@ const texts = localizedTexts({
   'kubeadm-config': 'ConfigMap kubeadm-config',
   differs: '{setting} is {running}. The design has {designed}.',
   lacks: '{setting} is missing. The design has {designed}.',
-  more: '{setting} is {running}. The design does not have it.',
+  more: '{setting} is {running}, but it is not in the design.',
 });
 
 /** One way in which a host, or a list of the cluster, differs from the design. */

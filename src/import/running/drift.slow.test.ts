@@ -26,7 +26,7 @@ const changes: readonly Change[] = [
     said: /^keepalived on HOST: .* is 7\./,
   },
   { file: keepalived, edit: [/router_id \d+/, 'router_id 251'], said: /HOST: .* is 251\./ },
-  { file: keepalived, process: 'keepalived', said: /^keepalived on HOST: The host does not/ },
+  { file: keepalived, process: 'keepalived', said: /^keepalived on HOST: Not found on the host/ },
   { file: haproxy, edit: [/^ *server .*\n(?= *server)/m, ''], said: /HOST: Backend .* is missing/ },
   { file: haproxy, edit: [/(server \S+ \S+):6443/, '$1:7443'], said: /HOST: Backend .* port 7443/ },
   { file: '/etc/nginx/nginx.conf', edit: [/listen \d+/, 'listen 9443'], said: /HOST: .* is 9443/ },
@@ -40,11 +40,11 @@ const changes: readonly Change[] = [
     edit: [/timeout=1000/, 'timeout=3000'],
     said: /^etcd on HOST: .* is 3000/,
   },
-  { file: manifestPath('etcd'), process: 'etcd', said: /^etcd on HOST: The host does not/ },
+  { file: manifestPath('etcd'), process: 'etcd', said: /^etcd on HOST: Not found on the host/ },
   {
     file: manifestPath('kube-vip'),
     process: 'kube-vip',
-    said: /^kube-vip on HOST: The host does not/,
+    said: /^kube-vip on HOST: Not found on the host/,
   },
   {
     file: manifestPath('kube-apiserver'),

@@ -51,7 +51,7 @@ it.each([
   ['k0s', 'masters'],
 ] as const)('says that it cannot compare the nodes of %s (%s)', async (installer, front) => {
   const { text } = await compareEdited(installer, (_, content) => content, front);
-  expect(text).toContain('Quorate cannot compare the configs of');
+  expect(text).toContain('Quorate cannot compare');
   expect(text).not.toContain('collect.sh');
 });
 

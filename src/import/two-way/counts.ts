@@ -11,7 +11,7 @@ const mostAtOnce = 200;
 
 const texts = localizedTexts({
   fewer:
-    '“{label}”: the number does not say which of the {count} to delete. Delete them on the canvas.',
+    '“{label}”: lowering the number does not specify which of the {count} to delete. Delete them on the canvas.',
   tooMany: '“{label}”: you can add at most {most} at once.',
 });
 

@@ -10,7 +10,7 @@ import { idsOf } from '../../picture/mermaid/ids.ts';
 
 const texts = localizedTexts({
   implied:
-    'The line between {from} and {to} follows from their location, so you cannot delete it separately.',
+    'The line between {from} and {to} is derived from their location, so you cannot delete it separately.',
   holder:
     'Priorities decide which host holds {from}. Change them in the load balancer’s properties.',
   unknownEnd:

@@ -6,11 +6,11 @@ import { firstLine } from '../mermaid/shapes/roles.ts';
 import type { ComparedTexts } from './text-edits.ts';
 
 const marginEdited: Localized = {
-  en: 'Only hosts and locations can be changed here, so Apply discards your other edits. To keep their wording, copy the text. To change connections, use the view “Cluster”.',
+  en: 'Only hosts and locations can be changed here, so Apply discards your other edits. To keep your wording, copy the text. To change connections, use the “Cluster” view.',
 };
 
 const followsDesign: Localized = {
-  en: '“{label}” changes nothing, because these words follow from the design. Edit the shape with the host’s name, or use “Hosts”.',
+  en: 'Editing “{label}” has no effect, because this text is generated from the design. Edit the shape that shows the host’s name, or use “Hosts”.',
 };
 
 const processMoved: Localized = {

@@ -14,7 +14,7 @@ import type { TextEdits } from './text-edits.ts';
 const texts = localizedTexts({
   noName: 'The label of {shape} was not changed, because it needs a name.',
   noLabel:
-    '{shape} lost its label, so its name was not changed. Write the new name in brackets: {shape}[name].',
+    '{shape} no longer has a label, so its name was not changed. Write the new name in brackets: {shape}[name].',
   masked:
     '“{label}” was not renamed, because the diagram hides part of that name. Replace the whole name, or edit it on the canvas.',
   notAName:

@@ -177,7 +177,7 @@ it.each([
   ['lb-2<br/>in zone-b', 'lb-2<br/>zone-c', 'is unclear'],
   ['lb-2<br/>in zone-b', 'lb-2 in zone-c', 'is unclear'],
   ['10.0.0.100', '10.0.0.300', 'not an IP address'],
-  [':::dbclass\n', ':::dbclass\nmaster-1(cp-4)\n', 'two lines have its ID'],
+  [':::dbclass\n', ':::dbclass\nmaster-1(cp-4)\n', 'two lines of the text use its ID'],
   ['(VIP)', '(kube-vip)', 'keeps its role'],
   ['Masters with etcd', 'Masters (k3s) with etcd', 'cannot change the installer'],
 ])('says why %s cannot become %s', async (from, to, reason) => {

@@ -6,7 +6,8 @@ import { type TextEdits, type ComparedTexts, dropTargetOf, elementsOf } from './
 
 const texts = localizedTexts({
   nowhere: '{shape} was not moved, because it cannot be in {place}.',
-  summary: '“{shape}” only counts or groups elements on the canvas. Change them there.',
+  summary:
+    '“{shape}” is only a count or grouping of elements. Change those elements on the canvas.',
   clusterStays: '{shape} was not deleted, because its members are still in the diagram.',
 });
 

@@ -40,7 +40,7 @@ import { announce } from '../ui/announce.ts';
 import { mayLeaveDesign } from '../platform/storage/may-leave-design.ts';
 
 const texts = localizedTexts({
-  download: 'The download of {name} has begun.',
+  download: 'Downloading {name}.',
   followed:
     'This design was changed in another tab, and the new version is shown here too. You can undo this.',
   removed: 'This design was deleted in another tab. Edit it here to restore it.',

@@ -3,15 +3,15 @@ import type { TextTable } from '../../locales/text-table.ts';
 export const texts = {
   menu: 'Menu',
   export: 'Export',
-  linkHint: 'The link contains the whole design, with all addresses',
-  readOnly: 'Read only',
+  linkHint: 'The link contains the full design, including all addresses',
+  readOnly: 'Read-only',
   editCopy: 'Edit a copy',
   empty: 'Empty design',
   designs: 'Designs',
   close: 'Close',
   loading: 'Loading…',
   dropFiles:
-    'Drop to open a design, a Quorate picture, a Mermaid diagram or your cluster’s config files',
+    'Drop to open a design, a picture exported from Quorate, a Mermaid diagram or your cluster’s config files',
   saveState: {
     saved: 'Saved in this browser',
     saving: 'Saving…',
@@ -30,30 +30,30 @@ export const texts = {
   },
   diskChanged: {
     title: '{file} changed on disk',
-    text: 'The file changed on disk while you edited the design here. Nothing was overwritten. The one you discard is saved as a version.',
+    text: 'The file changed on disk while you were editing the design here. Nothing was overwritten. Whichever one you discard is saved as a version.',
     theirs: 'Load the file',
     mine: 'Overwrite the file',
     both: 'Save mine as…',
   },
   diskUnreadable: {
     title: '{file} cannot be read',
-    text: '{reason} The design here stays as it is. Quorate reads the file again as soon as it changes.',
+    text: '{reason} The design shown here is unchanged. Quorate will reload the file as soon as it changes.',
   },
   diskRefused:
-    '{reason} Your edits stay in this browser. Quorate tries again as soon as the file or the design changes.',
+    '{reason} Your edits are kept in this browser. Quorate will retry as soon as the file or the design changes.',
   diskGone: {
-    text: 'The file was moved or deleted. Your edits stay in this browser, and are saved as soon as the file is back.',
+    text: 'The file was moved or deleted. Your edits are kept in this browser, and will be saved as soon as the file is restored.',
     create: 'Create the file again',
   },
   diskClosed:
-    'quorate open has stopped. Your edits stay in this browser. Run it again on the same port to save them to the file.',
+    'The quorate open command has stopped. Your edits are kept in this browser. To save them to the file, run the command again on the same port.',
   toasts: { label: 'Notifications', dismiss: 'Dismiss', stopTask: 'Cancel' },
   update: {
     ready: 'A new version is ready',
     keeps: 'Your design is kept.',
     fails: 'This is an old version of Quorate',
     withoutOffline:
-      'New versions cannot be installed, probably because a proxy or a browser extension changes the pages. Reload to get the new version without offline use. Your designs are kept.',
+      'Updates cannot be installed, probably because a proxy or a browser extension is modifying the pages. Reload to get the new version, without offline support. Your designs are kept.',
     reload: 'Reload',
     notKept: 'Your latest edits are not saved in this browser',
     saveFirst: 'Save to a file first (Ctrl/Cmd+S), or you will lose them when you reload.',
@@ -80,7 +80,7 @@ export const texts = {
     save: 'Save to file',
     notLoaded: 'This part of the page did not load',
     tryOrReload:
-      'You may be offline, or Quorate was updated. Try again or reload the page. Your design is saved in this browser.',
+      'You may be offline, or Quorate may have been updated. Try again or reload the page. Your design is saved in this browser.',
     retry: 'Try again',
     details: 'Details',
     copy: 'Copy details',

@@ -6,7 +6,8 @@ import { useTextDraft, type DraftOptions } from './draft.ts';
 import { useText } from '../platform/react/workspace.tsx';
 
 const texts = localizedTexts({
-  overtaken: 'Changed elsewhere to “{value}”. Enter replaces that value, and Escape keeps it.',
+  overtaken:
+    'This value was changed elsewhere to “{value}”. Press Enter to overwrite it, or Escape to keep it.',
 });
 
 export const nameNeeded = message({ en: 'Enter a name.' });

@@ -76,7 +76,9 @@ describe('a draft', () => {
     type(input(), 'mine');
     act(() => page.document.getState().open('two', emptyTopology('other')));
     expect([page.now().metadata.name, input().value]).toEqual(['other', 'other']);
-    expect(toasts()).toEqual(['Name: “mine” was not applied. The field closed while you typed.']);
+    expect(toasts()).toEqual([
+      'Name: “mine” was not applied. The field closed while you were typing.',
+    ]);
   });
 
   it('leaves Enter and Escape to an input method, and AltGr+Z to the keyboard', () => {

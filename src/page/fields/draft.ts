@@ -9,8 +9,8 @@ import { useDocument, useWorkspace } from '../platform/react/workspace.tsx';
 
 const texts = localizedTexts({
   notApplied: '{label}: “{text}” was not applied. {reason}',
-  notEmptied: '{label} keeps its value. {reason}',
-  closed: 'The field closed while you typed.',
+  notEmptied: '{label} was not changed. {reason}',
+  closed: 'The field closed while you were typing.',
 });
 
 /** Why an edit was rejected. Undefined if it was made. */

@@ -9,11 +9,11 @@ import { normalizeImageRegistry } from '../../format/image-name.ts';
 
 const texts = localizedTexts({
   notAnAddress: '{value} is not an IP address.',
-  notACidr: '{value} is not a network. Write it as 10.0.0.0/16.',
+  notACidr: '{value} is not a valid network. Use CIDR notation, such as 10.0.0.0/16.',
   notAnAddressOrCidr:
-    '{value} is neither an IP address nor a network. Write it as 10.0.9.5 or 10.0.9.0/28.',
+    '{value} is not a valid IP address or network. Use the form 10.0.9.5 or 10.0.9.0/28.',
   notARange: '{value} is not a range. Use a network, or two addresses joined by a dash.',
-  notValid: 'The bundle cannot use this value. Write it as {example}, without a password.',
+  notValid: 'This value cannot be used in the bundle. Use the form {example}, without a password.',
 });
 
 const formats = {

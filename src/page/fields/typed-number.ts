@@ -3,7 +3,7 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 const texts = localizedTexts({
   notANumber: 'Enter a number.',
   outOfRange: 'Enter a number from {min} to {max}.',
-  ambiguous: '{text} can mean {thousands} or {decimal}. Type the number in one of these forms.',
+  ambiguous: '{text} could mean {thousands} or {decimal}. Enter the number in one of these forms.',
 });
 
 export const numberNeeded = message(texts.notANumber);

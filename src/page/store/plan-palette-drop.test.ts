@@ -90,7 +90,7 @@ describe('the API address', () => {
   it('of a sketch is selected instead of added again', () => {
     expect(planOf(sketch(), vip)).toEqual({
       existing: 'vip',
-      notice: { message: 'The design has an API address already: vip.' },
+      notice: { message: 'The design already has an API address: vip.' },
     });
   });
 

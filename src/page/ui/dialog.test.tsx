@@ -107,7 +107,7 @@ it.each([
       <ConfirmDialog
         open
         title="Delete?"
-        text="It is gone then."
+        text="Yes, correct gone then."
         confirmLabel="Delete"
         cancelLabel="Cancel"
         destructive={destructive}

@@ -26,7 +26,9 @@ const template = (id: string): Topology => templateById(id)!.build();
 
 describe.each(Object.entries(pictureDesigns))('%s', (_, { design }) => {
   it('keeps its texts in their cards and in the picture, in the widest font', () => {
-    const picture = draw(design, { verdict: 'Survives any one host or zone. '.repeat(5) });
+    const picture = draw(design, {
+      verdict: 'Survives the loss of any one host or zone. '.repeat(5),
+    });
     const { cards, texts } = pictureBoundingBoxes(picture);
     const tags = svgMarkup(picture).match(/<text .*/g) ?? [];
     expect(tags).toHaveLength(texts.length);

@@ -30,7 +30,7 @@ describe.each(pictures)('%s', (id) => {
     expect(Buffer.from(bytes).toString('latin1')).not.toContain('quorate1:');
     const [read] = readPictureFile(bytes, 'x');
     const said = read?.ok === false ? renderMessage(read.message, 'en') : '';
-    expect(said).toContain('no Quorate design');
+    expect(said).toContain('does not contain a Quorate design');
   });
 
   it('contains the design with its secrets masked, and says so', async () => {

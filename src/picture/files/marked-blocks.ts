@@ -22,9 +22,9 @@ export type MarkedPage =
   | { readonly ok: false; readonly line: number; readonly message: Message };
 
 const texts = localizedTexts({
-  unended: 'This block has no end. Add the line <!-- /quorate --> after it.',
+  unended: 'This block has no end marker. Add the line <!-- /quorate --> after it.',
   unbegun:
-    'A block ends here but never started. Remove this line, or add <!-- quorate: FILE --> before the block.',
+    'This end marker has no matching start marker. Remove this line, or add <!-- quorate: FILE --> before the block.',
   malformed: 'This line must be <!-- quorate: FILE [OPTIONS] -->, with nothing else on it.',
   unquoted: 'This line has an unclosed quotation mark.',
 });

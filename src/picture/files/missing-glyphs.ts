@@ -2,7 +2,7 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 
 const texts = localizedTexts({
   missing:
-    'The picture does not show {characters}, because no usable font has {count|this character|these characters}. Install a font with {count|it|them} (on Debian and Ubuntu: fonts-noto-cjk for Chinese, Japanese and Korean), or use SVG, which uses the reader’s fonts. On the command line, colour emoji need SVG.',
+    'The picture cannot show {characters}, because no usable font contains {count|this character|these characters}. Install a font that includes {count|it|them} (on Debian and Ubuntu: fonts-noto-cjk for Chinese, Japanese and Korean), or export as SVG, which uses the reader’s fonts. On the command line, colour emoji work only in SVG.',
 });
 
 /** Each text of an SVG: the element's name, its attributes and its content. */

@@ -16,7 +16,7 @@ it('keeps the heading of an edited text, but not its verdict', () => {
     {
       language: 'en',
       components: false,
-      caption: { heading: 'prod', verdict: 'Survives any one host.' },
+      caption: { heading: 'prod', verdict: 'Survives the loss of any one host.' },
     },
   );
   expect(text.match(/Survives/g)).toHaveLength(2);

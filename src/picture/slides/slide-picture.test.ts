@@ -38,12 +38,12 @@ it('contains title, effect and number as real text, and the details as a descrip
   const words = wordsOf(slide);
   expect(words).toEqual(
     expect.arrayContaining([
-      'The API keeps working',
+      'The API stays up',
       'vip · moved to lb-2',
       'master-3',
       'One load balancer is lost.',
       ' Requests hang for up to 4 s.',
-      'Until lb-1 returns, the next failure can stop the API.',
+      'Until lb-1 recovers, one more failure could take the API down.',
       '2 / 7',
       'prod',
     ]),
@@ -52,7 +52,7 @@ it('contains title, effect and number as real text, and the details as a descrip
     /"bold"[^>]*>\nOne load balancer is lost.\n<tspan font-weight="normal">/,
   );
   expect(svgMarkup(slide)).toMatch(
-    /<desc>The API serves .* [\d.–]+ s: vip moves from lb-1 to lb-2/,
+    /<desc>The API serves .* [\d.–]+ s: vip fails over from lb-1 to lb-2/,
   );
 });
 

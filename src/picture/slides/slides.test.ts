@@ -24,12 +24,12 @@ describe('offeredSlides', () => {
   it('starts with the working design, then the most common questions', () => {
     const slides = offeredSlides(indexTopology(design()));
     expect(titles(slides)).toEqual([
-      'Survives any one host or zone',
-      'One load balancer is lost: the API keeps working',
-      'One master is lost: the API keeps working',
-      'zone-a is lost: the API keeps working',
+      'Survives the loss of any one host or zone',
+      'One load balancer is lost: the API stays up',
+      'One master is lost: the API stays up',
+      'zone-a is lost: the API stays up',
       'The link between zone-a and zone-b is cut',
-      'zone-a and zone-b are lost: the API stops',
+      'zone-a and zone-b are lost: the API goes down',
     ]);
     expect(defaultSlideIds(slides)).toEqual(slides.map(({ id }) => id));
   });
@@ -42,7 +42,7 @@ describe('offeredSlides', () => {
     ];
     const slides = offeredSlides(indexTopology(saved));
     expect(titles(slidesToShow(slides, null))).toEqual([
-      'Survives any one host or zone',
+      'Survives the loss of any one host or zone',
       'Power {0}',
     ]);
     expect(slides.length).toBeGreaterThan(5);
@@ -56,7 +56,7 @@ describe('offeredSlides', () => {
       .vip('10.0.0.100')
       .build();
     const index = indexTopology(twoOne);
-    expect(titles(offeredSlides(index), index)).toContain('zone-b is lost: the API stops');
+    expect(titles(offeredSlides(index), index)).toContain('zone-b is lost: the API goes down');
   });
 });
 
@@ -74,7 +74,9 @@ describe('the default slides', () => {
         fc.pre(new Set(used).size < 3);
         reached(index);
         const fatal = used.find((each, at) => used.indexOf(each) < at);
-        expect(titles(offeredSlides(index), index)).toContain(`${fatal} is lost: the API stops`);
+        expect(titles(offeredSlides(index), index)).toContain(
+          `${fatal} is lost: the API goes down`,
+        );
       }),
     );
   });
@@ -82,9 +84,9 @@ describe('the default slides', () => {
 
 describe('a design with hypervisors', () => {
   it.each([
-    [['a', 'b', 'c'], 'a is lost: the API keeps working'],
-    [['a', 'b', 'b'], 'b is lost: the API stops'],
-    [['a', 'a', 'a'], 'a is lost: the API stops'],
+    [['a', 'b', 'c'], 'a is lost: the API stays up'],
+    [['a', 'b', 'b'], 'b is lost: the API goes down'],
+    [['a', 'a', 'a'], 'a is lost: the API goes down'],
   ])('has one slide of the worst one, with masters on %j', (used, title) => {
     const builder = topology();
     for (const name of ['a', 'b', 'c']) builder.domain('hypervisor', name);
@@ -131,7 +133,7 @@ describe('simulateSlide', () => {
     const told = simulateSlide(index, slide);
     expect(told.report.api).toBe('degraded');
     expect(told.times.map((time) => renderMessage(time, 'en'))[0]).toMatch(
-      /^[\d.–]+ s: vip moves from lb-1 to lb-2$/,
+      /^[\d.–]+ s: vip fails over from lb-1 to lb-2$/,
     );
     expect(told.scenario).toEqual({ failed: ['host-lb1'] });
   });

@@ -188,7 +188,7 @@ function withChangeScript(plan: SmallPlan, later: RunnerSituation = {}): RunnerS
     steps: parts.map((part, at) => ({
       number: at + 1,
       step: { title: verbatim('A step'), run: [], check: [], undo: [], ...part },
-      confirm: plan.asks && verbatim('The API stops.'),
+      confirm: plan.asks && verbatim('The API goes down.'),
       settings: {
         keepers: masters,
         logins: `${masters},worker-1`,

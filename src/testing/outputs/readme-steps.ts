@@ -38,7 +38,7 @@ export function readmePackages(
 /** The output that a step quotes as the sign of its success. */
 export function promisedOutput({ outcome }: TypedStep): string[] {
   const quoted =
-    /(?:should (?:see|see one|end with)|begins? with|report that names) `(.*?)`|^(OK: .*)/gm;
+    /(?:should (?:see|see one|end with)|begins? with|output that mentions) `(.*?)`|^(OK: .*)/gm;
   return Array.from(outcome.matchAll(quoted), ([, inline, line]) => inline ?? line ?? '');
 }
 

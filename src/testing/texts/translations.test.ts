@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { rules } from '../../verdict/diagnostics/registry.ts';
 import { chineseTexts, chineseTextsToReview, englishTexts } from './product-texts.ts';
 import { hasPlaceholdersOf } from './update-translations.ts';
 
@@ -27,4 +28,17 @@ it('translations end like their text: with a full stop, a question mark or neith
     ({ text, translation }) => same.get(ends(text) ?? '') !== ends(translation),
   );
   expect(wrong).toEqual([]);
+});
+
+it('extracts every text of every rule', () => {
+  const extracted = new Set(english.values());
+  const texts = rules.flatMap(({ title, says, why, remedy, remedies }) => [
+    title,
+    why,
+    remedy,
+    ...('en' in says ? [says] : Object.values(says)),
+    ...Object.values(remedies ?? {}),
+  ]);
+  expect(texts.length).toBeGreaterThan(rules.length);
+  expect(texts.filter((text) => text && !extracted.has(text.en))).toEqual([]);
 });

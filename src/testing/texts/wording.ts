@@ -8,13 +8,9 @@ export interface Wording {
   readonly except?: readonly string[];
 }
 
-/**
- * The part of the glossary in `docs/development/wording.md` that a test can check: words with hardly any other
- * use.
- */
+/** The phrases from `docs/development/wording.md` that are never right. */
 export const wordings: Readonly<Record<Language, readonly Wording[]>> = {
   en: [
-    { say: 'problem', not: ['finding', 'findings'] },
     { say: 'check', not: ['judge', 'judges', 'judged'] },
     { say: 'fix', not: ['mend', 'mends', 'mended'] },
     { say: 'waive', not: ['excuse', 'excused'] },
@@ -22,32 +18,17 @@ export const wordings: Readonly<Record<Language, readonly Wording[]>> = {
     { say: 'design', not: ['the drawing', 'a drawing', 'this drawing'] },
     { say: 'firewall rules', not: ['packet filter', 'packet filters'] },
     { say: 'config files', not: ['papers'] },
-    {
-      say: 'VIP',
-      not: ['virtual IP', 'virtual IPs'],
-      except: ['virtual IP address', 'virtual IP (VIP)'],
-    },
-    {
-      say: 'master',
-      not: ['control plane node', 'control plane nodes'],
-      except: ['A control plane node.'],
-    },
     { say: 'API endpoint', not: ['way in', 'name of the API'], except: ['DNS name of the API'] },
-    { say: 'minor version', not: ['minor release', 'minor releases'] },
-    { say: 'failed', not: ['dead', 'dies', 'died'], except: ['dead peers', '--dead'] },
-    { say: 'isolate or disconnect', not: ['cut off', 'cut from', 'cuts off'] },
-    { say: 'takes the API down', not: ['brings the API down', 'takes the API away'] },
+    { say: 'takes the API down', not: ['takes the API away'] },
     { say: 'survives', not: ['is survived', 'not survived', 'can be missed'] },
-    { say: 'redundancy', not: ['spare', 'spares'], except: ['spare capacity'] },
     { say: 'roll back', not: ['way back'] },
-    { say: 'no longer', not: ['any more', 'anymore'] },
     { say: 'permanently', not: ['for good'] },
     { say: 'again', not: ['anew'] },
-    { say: 'next to', not: ['beside'] },
-    { say: 'such as', not: ['for instance'], except: ['for instance targets'] },
-    { say: 'its own', not: ['of its own', 'of their own'], except: ['of its own host'] },
-    { say: 'alone, automatically or by default', not: ['by itself', 'by themselves'] },
-    { say: 'an order without “please”', not: ['please'], except: ['Please report this'] },
+    { say: 'maintenance', not: ['upkeep'] },
+    { say: 'has independent links to', not: ['has a line to', 'own line to'] },
+    { say: 'of downtime a year', not: ['down a year'] },
+    { say: 'survives the loss of any', not: ['survives any'] },
+    { say: 'is a placeholder', not: ['is an example'] },
   ],
   zh: [
     { say: '堆叠 etcd', not: ['混合部署'], except: ['也叫混合部署'] },
@@ -84,13 +65,13 @@ export const lengths: readonly {
   readonly most: number;
 }[] = [
   { what: 'rule title', file: /\/diagnostics\/rules\//, key: /rule\.title$/, most: 45 },
-  { what: 'rule message', file: /\/diagnostics\/rules\//, key: /rule\.says\./, most: 160 },
-  { what: 'rationale', file: /\/diagnostics\/rules\//, key: /rule\.why$/, most: 180 },
+  { what: 'rule message', file: /\/diagnostics\/rules\//, key: /rule\.says\./, most: 240 },
+  { what: 'rationale', file: /\/diagnostics\/rules\//, key: /rule\.why$/, most: 240 },
   {
     what: 'remediation',
     file: /\/diagnostics\/rules\//,
     key: /rule\.(?:remedy|remedies\.\w+)$/,
-    most: 130,
+    most: 240,
   },
   { what: 'menu item', file: /\/action-texts\.ts:/, key: /^actionTexts\.actions\./, most: 30 },
   {

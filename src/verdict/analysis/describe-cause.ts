@@ -12,25 +12,28 @@ import { describeVipHeldTwice, describeConfigFault } from './describe-stop.ts';
 import type { ClusterState, EtcdState, UnavailabilityCause } from './verdict.ts';
 
 const causeTexts = localizedTexts({
-  'no-endpoint': 'nothing answers at the address that clients use',
+  'no-endpoint': 'nothing responds at the address that clients use',
   'no-quorum':
     'etcd has no quorum ({up} of {voters} {voters|voter|voters} {up|is|are} up, {quorumSize} needed)',
   'voters-apart':
-    'etcd has no quorum ({up} of {voters} voters are up, but fewer than {quorumSize} reach each other)',
+    'etcd has no quorum ({up} of {voters} voters are up, but fewer than {quorumSize} can reach each other)',
   'quorum-elsewhere':
-    'etcd’s quorum cannot be reached from here ({up} of {voters} {voters|voter|voters} {up|is|are} up, {reached} reachable)',
+    'the etcd members that have quorum are unreachable from here ({up} of {voters} {voters|voter|voters} {up|is|are} up, {reached} reachable)',
   'voters-cut-off':
     'etcd has lost quorum ({up} of {voters} voters {up|is|are} up, {reached} reachable, {quorumSize} needed)',
-  'no-voters': 'etcd has no voting member',
-  'no-control-plane': 'no usable master behind the endpoint',
-  leaderless: 'the etcd members here cannot reach the leader, and clients reach no usable master',
+  'no-voters': 'etcd has no voting members',
+  'no-control-plane': 'there is no usable master behind the endpoint',
+  leaderless:
+    'the etcd members here cannot reach the leader, and clients cannot reach any usable master',
   'no-space': 'etcd is out of space (NOSPACE alarm)',
 });
 
 /** Cause text for a VIP whose load balancer has failed, if keepalived is not set to release it. */
 const keptByFailed: Localized = { en: 'a failed load balancer still holds the VIP' };
 
-const keptByMaster: Localized = { en: '{name} keeps {vip} without a working API server' };
+const keptByMaster: Localized = {
+  en: '{name} still holds {vip} although its API server is not working',
+};
 
 /** Why the API is unavailable, as a part of a sentence. */
 export function describeOutageCause(

@@ -9,12 +9,12 @@ import { lowercaseNumberWord, domainKindNoun } from './words.ts';
 import type { FailureDomainKind } from '../../design/model/topology.ts';
 
 const texts = localizedTexts({
-  survivesNothing: 'Survives no failure',
-  survivesHosts: 'Survives any {number} {count|host|hosts}',
-  survivesEither: 'Survives any {number} {count|host|hosts} or {zones}',
-  survivesBoth: 'Survives any {number} {count|host|hosts} or {other} {zones}',
+  survivesNothing: 'Tolerates no failures',
+  survivesHosts: 'Survives the loss of any {number} {count|host|hosts}',
+  survivesEither: 'Survives the loss of any {number} {count|host|hosts} or {zones}',
+  survivesBoth: 'Survives the loss of any {number} {count|host|hosts} or {other} {zones}',
   both: '{one}. {next}',
-  hostToo: 'Also survives a host while a {zone} is down',
+  hostToo: 'Also survives a host failure while a {zone} is down',
 });
 
 /** The same as the value of “Must survive”. */
@@ -23,7 +23,7 @@ const choiceTexts = localizedTexts({
   survivesHosts: 'Any {number} {count|host|hosts}',
   survivesEither: 'Any {number} {count|host|hosts} or {zones}',
   survivesBoth: 'Any {number} {count|host|hosts} or {other} {zones}',
-  hostToo: '{what}, and a host while a {zone} is down',
+  hostToo: '{what}, plus a host while a {zone} is down',
 });
 
 export function describeDemandedSurvival(

@@ -59,40 +59,40 @@ describe('describeState', () => {
 
   it('distinguishes etcd without space from an outage', () => {
     expect(stateSentences(withExternalEtcd(), 'etcd:space').en).toBe(
-      'The API serves reads but no writes: etcd is out of space (NOSPACE alarm). Workloads keep running, but nothing can be changed or rescheduled.',
+      'The API serves reads but rejects writes: etcd is out of space (NOSPACE alarm). Workloads keep running, but nothing can be changed or rescheduled.',
     );
     expect(stateSentences(withExternalEtcd(), 'etcd:space', 'lb1', 'lb2').en).toMatch(
-      /^The API is unavailable: nothing answers at the address that clients use; etcd is out of space/,
+      /^The API is unavailable: nothing responds at the address that clients use; etcd is out of space/,
     );
   });
 
   it('supports designs without etcd', () => {
-    expect(stateSentences(topology().controlPlanes(1)).en).toContain('etcd has no voting member');
+    expect(stateSentences(topology().controlPlanes(1)).en).toContain('etcd has no voting members');
   });
 });
 
 describe('describeTolerances', () => {
   it('names what the design does not survive, with the numbers', () => {
     expect(weakestPoints(withExternalEtcd())).toEqual({
-      'component 1/8': 'etcd member etcd-1, etcd member etcd-2 (2 of 3 etcd voters)',
-      'host 1/8': 'etcd-1, etcd-2 (2 of 3 etcd voters)',
-      'zone 0/2': 'zone-a (2 of 3 etcd voters)',
+      'component 1/8': 'etcd member etcd-1, etcd member etcd-2 (2 of 3 etcd voters lost)',
+      'host 1/8': 'etcd-1, etcd-2 (2 of 3 etcd voters lost)',
+      'zone 0/2': 'zone-a (2 of 3 etcd voters lost)',
     });
   });
 
   it('names the quorum if the VIP is lost only because of it', () => {
     expect(weakestPoints(topology().stacked(3).kubeVip('10.0.0.100'))['host 1/3']).toBe(
-      'master-1, master-2 (2 of 3 etcd voters)',
+      'master-1, master-2 (2 of 3 etcd voters lost)',
     );
   });
 
   it('shortens long lists and reports a design that is down without a failure', () => {
     const five = topology().stacked(9).loadBalancers(9).vip('');
     expect(weakestPoints(five)['host 4/18']).toBe(
-      'master-1, master-2, master-3, master-4, and 1 more (5 of 9 etcd voters)',
+      'master-1, master-2, master-3, master-4, and 1 more (5 of 9 etcd voters lost)',
     );
     expect(weakestPoints(topology().stacked(1).vip(''))['host 0/1']).toBe(
-      'with no failure (clients reach no load balancer or endpoint)',
+      'with no failure (clients cannot reach any load balancer or endpoint)',
     );
   });
 
@@ -102,7 +102,9 @@ describe('describeTolerances', () => {
       .with(({ hosts }) => {
         hosts[0]!.name = '{part0_name} $& <script>';
       });
-    expect(weakestPoints(named)['host 0/1']).toBe('{part0_name} $& <script> (1 of 1 etcd voter)');
+    expect(weakestPoints(named)['host 0/1']).toBe(
+      '{part0_name} $& <script> (1 of 1 etcd voter lost)',
+    );
   });
 
   it('names no weakness if all elements of a kind may fail', () => {

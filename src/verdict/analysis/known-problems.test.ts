@@ -37,7 +37,7 @@ const etcdOption =
   };
 
 const allZones = ['zone-a', 'zone-b', 'zone-c'] as const;
-const down = /^No request reaches a working API: /;
+const down = /^The API is unavailable: /;
 
 const unreachable: readonly Case[] = [
   ['all zones', withBalancerPair().with(firewallAllowing(['tcp/22'], ...allZones)), down],
@@ -70,7 +70,7 @@ const unreachable: readonly Case[] = [
       .stacked(3)
       .kubeVip('10.0.0.100')
       .with(firewallAllowing(['tcp/2379-2380'], ...allZones)),
-    /a firewall keeps some nodes from master-1, master-2, master-3\.$/,
+    /a firewall blocks some nodes from reaching master-1, master-2, master-3\.$/,
   ],
   [
     'only the port of kube-apiserver',
@@ -83,13 +83,13 @@ const withoutEtcd: readonly Case[] = [
   [
     'between members, with one zone left over',
     withExternalEtcd().with(firewallAllowing(['vrrp', 'tcp/6443'], 'zone-a', 'zone-b')),
-    /etcd-1, etcd-2, etcd-3, … do not reach the other etcd members\.$/,
+    /etcd-1, etcd-2, etcd-3, … are unable to reach the other etcd members\.$/,
   ],
   [
     'between masters and members',
     withExternalEtcd().with(firewallAllowing(['vrrp', 'tcp/6443', 'tcp/2380'], ...allZones)),
     // Each master still reaches the members in its zone.
-    /^Survives.* Has an error: Firewall/,
+    /^Survives.* Design error: Firewall/,
   ],
   [
     'between masters and members in other zones',
@@ -100,19 +100,19 @@ const withoutEtcd: readonly Case[] = [
       .loadBalancers(2, { in: ['zone-a'] })
       .vip('10.0.0.100')
       .with(firewallAllowing(['vrrp', 'tcp/6443', 'tcp/2380'], 'zone-b')),
-    /master-1, master-2, master-3 get no answer from etcd-1, etcd-2, etcd-3\.$/,
+    /master-1, master-2, master-3 get no response from etcd-1, etcd-2, etcd-3\.$/,
   ],
   [
     'around one of three zones, so that one more failure is fatal',
     withExternalEtcd().with(firewallAllowing(['vrrp', 'tcp/6443', 'tcp/2379'], 'zone-a')),
-    /^Fails if etcd-2, etcd-3 or etcd-5 is lost: etcd-1, etcd-4 do not reach the other etcd members\./,
+    /^Fails if etcd-2, etcd-3 or etcd-5 is lost: etcd-1, etcd-4 are unable to reach the other etcd members\./,
   ],
   [
     'IPv6',
     withExternalEtcd()
       .with(moveToIpv6)
       .with(firewallAllowing(['vrrp', 'tcp/6443'], ...allZones)),
-    /do not reach the other etcd members\.$/,
+    /are unable to reach the other etcd members\.$/,
   ],
 ];
 
@@ -215,12 +215,12 @@ const stuck: readonly Case[] = [
   [
     'a master with kube-vip',
     topology().stacked(3).kubeVip('10.0.0.100').with(toOtherSubnet('10.0.7.1', 'host-m3')),
-    /share a subnet\. Otherwise: Fails if master-1 is lost/,
+    /are on the same subnet\. Otherwise: Fails if master-1 is lost/,
   ],
   [
     'the first master with kube-vip',
     topology().stacked(3).kubeVip('10.0.0.100').with(toOtherSubnet('10.0.7.1', 'host-m1')),
-    /share a subnet\. Otherwise: Fails if master-2 is lost/,
+    /are on the same subnet\. Otherwise: Fails if master-2 is lost/,
   ],
   ['a public cloud', withBalancerPair().cluster({ environment: 'aws' }), /move a VIP in AWS\.$/],
 ];

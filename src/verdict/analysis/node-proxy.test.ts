@@ -39,9 +39,11 @@ describe('a proxy on each node', () => {
       'w1:proxy',
     );
     expect(api).toBe('available');
-    expect(outcome).toMatch(/: the API keeps working$/);
+    expect(outcome).toMatch(/: the API stays up$/);
     expect(sentence).toBe('The API serves reads and writes. Only worker-1 cannot reach it.');
-    expect(consequences.join(' ')).toContain('The proxy on worker-1 failed. Pods there keep');
+    expect(consequences.join(' ')).toContain(
+      'The proxy on worker-1 has failed. The pods there keep',
+    );
     expect(shapes.get('w1')).toMatchObject({ fate: 'unusable' });
     expect(shapes.has('w2')).toBe(false);
   });
@@ -55,13 +57,13 @@ describe('a proxy on each node', () => {
 
   it('tells that kubectl outside uses the first master', () => {
     const { consequences } = explainFailure(withNodeProxies(), 'host-m1');
-    expect(consequences.join(' ')).toContain('no longer works with the address of master-1');
+    expect(consequences.join(' ')).toContain('no longer connect to master-1');
   });
 
   it('leaves another endpoint to clients outside', () => {
     const design = withNodeProxies().loadBalancers(1).vip('10.0.0.100');
     const { api, consequences } = explainFailure(design, 'lb1');
     expect(api).toBe('available');
-    expect(consequences.join(' ')).toContain('no longer works with');
+    expect(consequences.join(' ')).toContain('no longer connect to');
   });
 });

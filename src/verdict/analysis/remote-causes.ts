@@ -14,7 +14,7 @@ import { StructureFunction } from './structure/structure-function.ts';
 
 const texts = localizedTexts({
   disks: '{hosts} {count|has its|have their} disks on {storage} in {place}',
-  uplink: 'the only {count|uplink|uplinks} of {zones} {count|ends|end} in {place}',
+  uplink: 'the only {count|uplink|uplinks} from {zones} {count|goes|go} through {place}',
   both: { en: '{one}, and {next}', as: 'causes' },
 });
 

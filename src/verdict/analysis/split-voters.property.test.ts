@@ -16,13 +16,13 @@ const quorumTexts = (scenario: Scenario): string[] =>
 
 it('says that running voters do not reach each other', () => {
   expect(quorumTexts({ failed: ['zone-c'], cuts: [['zone-a', 'zone-b']] })[0]).toBe(
-    'etcd has no quorum (2 of 3 voters are up, but fewer than 2 reach each other)',
+    'etcd has no quorum (2 of 3 voters are up, but fewer than 2 can reach each other)',
   );
 });
 
 it('says that an isolated host does not reach the quorum', () => {
   expect(quorumTexts({ failed: [], cuts: [['host-lb1']] })).toEqual([
-    'etcd’s quorum cannot be reached from here (3 of 3 voters are up, 0 reachable)',
+    'the etcd members that have quorum are unreachable from here (3 of 3 voters are up, 0 reachable)',
   ]);
 });
 

@@ -18,7 +18,7 @@ function verdictTextOf(design: Topology): string {
 const vipOf = ({ endpoints }: Topology): VipEndpoint => endpoints[0] as VipEndpoint;
 
 const cases: readonly (readonly [string, (design: Topology) => void, RegExp])[] = [
-  ['nothing', () => undefined, /^Survives any one host or zone, if .* share a VLAN/],
+  ['nothing', () => undefined, /^Survives the loss of any one host or zone, if .* share a VLAN/],
   [
     'a load balancer in another subnet',
     ({ hosts, components }) => {
@@ -34,7 +34,7 @@ const cases: readonly (readonly [string, (design: Topology) => void, RegExp])[] 
       for (const host of hosts) host.addresses = [`10.0.0.${hosts.indexOf(host) + 1}`];
       cluster.serviceSubnets = ['fd00::/112'];
     },
-    /^No request reaches a working API: kube-apiserver does not start on /,
+    /^The API is unavailable: kube-apiserver does not start on /,
   ],
   [
     'health checks without TLS',
@@ -44,21 +44,21 @@ const cases: readonly (readonly [string, (design: Topology) => void, RegExp])[] 
         each.faults = [{ kind: 'masters-down', place: 'haproxy.cfg:9' }];
       }
     },
-    /^No request reaches a working API: lb-?1 gets no answer from /,
+    /^The API is unavailable: lb-?1 gets no response from /,
   ],
   [
     'a firewall between the load balancers',
     ({ failureDomains, network }) => {
       network.firewalls = [{ failureDomain: failureDomains[0]!.id, allow: ['tcp/1-65535'] }];
     },
-    /^Two hosts hold vip: connections break\.$/,
+    /^Two hosts hold vip at the same time, so connections break\.$/,
   ],
   [
     'different passwords of keepalived',
     (design) => {
       vipOf(design).faults = [{ kind: 'vrrp-differs', place: 'keepalived.conf:7' }];
     },
-    /^Two hosts hold vip: connections break\.$/,
+    /^Two hosts hold vip at the same time, so connections break\.$/,
   ],
 ];
 

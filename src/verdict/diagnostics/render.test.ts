@@ -18,7 +18,8 @@ describe('renderDiagnostic', () => {
   it('fills the texts of the rule in the requested language', () => {
     expect(renderDiagnostic(diagnostic!, 'en')).toMatchObject({
       title: 'Virtual router ID out of range',
-      message: '“{id} <b>” has virtual router ID 300. It must be from 1 to 255.',
+      message:
+        '“{id} <b>” has virtual router ID 300, which is outside the valid range of 1 to 255, so no host will hold the VIP.',
     });
     expect(renderDiagnostic(diagnostic!, 'zh')).toMatchObject({
       title: '虚拟路由器 ID 超出范围',

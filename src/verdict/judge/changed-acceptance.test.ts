@@ -44,8 +44,8 @@ it('shows the new error of a lab that has grown', () => {
     withEtcd: true,
   };
   expect([said(lab), said(after(lab, master, master))]).toEqual([
-    'none: Fails if master-1 is lost (accepted)',
-    'amber: Has an error: No load balancer',
+    'none: Fails if master-1 is lost (risk accepted)',
+    'amber: Design error: No load balancer',
   ]);
 });
 
@@ -60,7 +60,7 @@ it('keeps the goal, and with it the warning of a missing backup', () => {
 it('blames the zone, and not the accepted load balancer in it, once the zone has the quorum', () => {
   const index = accepted(cluster(3, 1));
   const moved = after(index, move('host-m2', 'zone-a'));
-  expect(said(moved)).toBe('red: Fails if zone-a is lost: only 1 of 3 etcd members is left');
+  expect(said(moved)).toBe('red: Fails if zone-a is lost: etcd loses quorum (1 of 3 members left)');
   expect(compareVerdicts(index.topology, moved.topology).isWorse).toBe(true);
 });
 
@@ -106,22 +106,22 @@ describe('the goal beside an accepted loss', () => {
     [
       'a host has no zone',
       after(accepted(cluster(3, 1).profile('multi-zone')), move('host-m3', null)),
-      'amber: Fails if lb-1 is lost (accepted). Misses its goal while the zone of master-3 is unknown',
+      'amber: Fails if lb-1 is lost (risk accepted). Misses its goal as long as the zone of master-3 is unknown',
     ],
     [
       'a host must be survived with the other zone',
       accepted(withGoal(cluster(2, 2), 1, 1, true)),
-      'amber: Survives any one host, but not zone-a (accepted). Misses its goal: fails if zone-b and master-1 are lost',
+      'amber: Survives the loss of any one host, but fails if zone-a is lost (risk accepted). Misses its goal: fails if zone-b and master-1 are lost',
     ],
     [
       'two other hosts are fatal',
       accepted(withGoal(cluster(0, 1), 2, 0)),
-      'amber: Fails if lb-1 is lost (accepted). Misses its goal: fails if master-1 and master-2 are lost',
+      'amber: Fails if lb-1 is lost (risk accepted). Misses its goal: fails if master-1 and master-2 are lost',
     ],
     [
       'only the accepted host breaks it',
       accepted(withGoal(cluster(0, 1, 5), 2, 0)),
-      'none: Fails if lb-1 is lost (accepted)',
+      'none: Fails if lb-1 is lost (risk accepted)',
     ],
   ])('if %s', (_, index, sentence) => {
     expect(said(index)).toBe(sentence);

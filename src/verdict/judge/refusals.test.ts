@@ -19,10 +19,12 @@ it.each([
   [{ serviceSubnets: ['10.96.0.0/16', '10.97.0.0/16'] }, '10.96.0.0/16, 10.97.0.0/16 are all IPv4'],
   [
     { featureGates: { ControlPlaneKubeletLocalMode: true }, kubernetesVersion: '1.36.0' },
-    'kubeadm 1.36.0 does not have the feature gate ControlPlaneKubeletLocalMode',
+    'kubeadm 1.36.0 does not support the feature gate ControlPlaneKubeletLocalMode',
   ],
 ])('says that kubeadm refuses %o', (cluster, why) => {
-  expect(sentenceOf(soundDesign().cluster(cluster).build())).toBe(`Cannot be installed: ${why}.`);
+  expect(sentenceOf(soundDesign().cluster(cluster).build())).toBe(
+    `Installation would fail: ${why}.`,
+  );
 });
 
 it('names hosts only if kubeadm installs them', () => {
@@ -31,11 +33,11 @@ it('names hosts only if kubeadm installs them', () => {
       .with(({ hosts }) => (hosts[at]!.name = name))
       .build();
   expect(sentenceOf(named(1, 'master-1'))).toBe(
-    'Cannot be installed: two hosts are named master-1.',
+    'Installation would fail: two hosts are named master-1.',
   );
   expect(sentenceOf(named(1, 'my_host'))).toMatch(/“my_host” is not a valid host name\.$/);
   expect(sentenceOf(named(3, 'my_host'))).toMatch(
-    /^Has an error: “my_host” is not a valid host name/,
+    /^Design error: “my_host” is not a valid host name/,
   );
 });
 

@@ -12,7 +12,7 @@ it('gives the headline and the figures of the downtime the same answer about an 
   const index = indexTopology(twoRoomsWith({ arrays }));
   expect(inEnglish(explainDowntime(index)!.sentence)).toMatch(/^No single failure/);
   expect(inEnglish(describeDowntimeCase(index)!)).toBe(
-    'These figures apply if the storage “san” survives the loss of a zone.',
+    'These figures apply if the storage “san” can survive the loss of a zone.',
   );
 });
 

@@ -14,7 +14,7 @@ const texts = localizedTexts({
   qualified: { en: '{what}, {condition}', as: 'verdict' },
   if: 'if {condition}',
   applies: 'These figures apply {condition}.',
-  worse: 'The figures below are those of the worse answer.',
+  worse: 'The figures below assume the less favourable answer.',
 });
 
 /**

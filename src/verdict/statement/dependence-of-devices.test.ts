@@ -11,7 +11,8 @@ import { judge } from '../judge/judge.ts';
 describe('devices of an external load balancer at unknown locations', () => {
   const design = (...devices: { name: string; failureDomain?: string }[]): Topology =>
     topology().zones(3).stacked(3).externalLoadBalancer([], { name: 'F5', devices }).build();
-  const expected = 'Survives any one host or zone, if the devices of “F5” do not share a zone.';
+  const expected =
+    'Survives the loss of any one host or zone, if the “F5” devices do not share a zone.';
   const devicesOf = ({ endpoints: [first] }: Topology) =>
     first?.kind === 'external-lb' && first.devices.map(({ failureDomain }) => failureDomain);
 
@@ -68,7 +69,7 @@ describe('devices among racks or hypervisors', () => {
   ] as const)('may share a %s: %j', (kind, places) => {
     const before = design(kind, ...places);
     expect(conditionalVerdictText(before)).toBe(
-      `Survives any one host or ${kind}, if the devices of “f5” do not share a ${kind}.`,
+      `Survives the loss of any one host or ${kind}, if the “f5” devices do not share a ${kind}.`,
     );
     expect(colourOf(answerFirstQuestion(before, 'In zone-a and zone-b').after)).toBe('green');
     const { after } = answerFirstQuestion(before, 'All devices are in zone-a');
@@ -86,7 +87,7 @@ describe('devices among racks or hypervisors', () => {
     const single = design('hypervisor', 'zone-a');
     const index = indexTopology(single);
     expect(judge(index).notes.map((note) => renderMessage(note, 'en'))).toEqual([
-      'The loss of f5-1 is fatal, too',
+      'Also fails if f5-1 is lost',
     ]);
     const repaired = runCommands(single, ...bestRepair(index)!.commands);
     expect(conditionalVerdictText(repaired)).toContain('do not share a hypervisor');
@@ -106,27 +107,25 @@ describe('an external load balancer in two sites', () => {
 
   it('survives a zone only if its address moves', () => {
     expect(conditionalVerdictText(design)).toBe(
-      'Survives any one host or zone, if the address of “f5” moves between sites.',
+      'Survives the loss of any one host or zone, if the “f5” address can fail over between sites.',
     );
-    expect(verdictAfter('By BGP')).toBe('Survives any one host or zone');
-    expect(verdictAfter('It cannot move')).toBe(
-      'Fails if zone-a is lost: the address of f5 cannot move to another site',
+    expect(verdictAfter('By BGP')).toBe('Survives the loss of any one host or zone');
+    expect(verdictAfter('Cannot fail over')).toBe(
+      'Fails if zone-a is lost: the address of f5 cannot fail over to another site',
     );
   });
 
   it('names the only device that serves, and promises nothing for hosts', () => {
     const { notes, signs } = judge(
-      indexTopology(answerFirstQuestion(design, 'It cannot move').after),
+      indexTopology(answerFirstQuestion(design, 'Cannot fail over').after),
     );
-    expect(notes.map((note) => renderMessage(note, 'en'))).toEqual([
-      'The loss of f5-1 is fatal, too',
-    ]);
+    expect(notes.map((note) => renderMessage(note, 'en'))).toEqual(['Also fails if f5-1 is lost']);
     expect(signs.map(({ state }) => state)).toEqual(['bad']);
   });
 
   it('can be told that all devices are in one site', () => {
     expect(verdictAfter('All devices are in zone-b')).toBe(
-      'Fails if zone-b is lost: no device of f5 is left',
+      'Fails if zone-b is lost: f5 has no working device left',
     );
   });
 

@@ -33,7 +33,7 @@ const vipAcrossZones = (
     });
 
 describe('a VIP whose hosts may be in two subnets', () => {
-  const both = 'Survives any one host or zone, if FRA-1 and MUC-2 share a VLAN.';
+  const both = 'Survives the loss of any one host or zone, if FRA-1 and MUC-2 share a VLAN.';
 
   it.each<[string, TopologyBuilder, string]>([
     ['in two zones', vipAcrossZones(['10.20.1.5', '10.20.2.5'], '10.20.1.100'), both],
@@ -42,7 +42,7 @@ describe('a VIP whose hosts may be in two subnets', () => {
     [
       'with other names',
       vipAcrossZones(['192.0.2.5', '198.51.100.5'], '192.0.2.100', ['North', '机房二']),
-      'Survives any one host or zone, if North and 机房二 share a VLAN.',
+      'Survives the loss of any one host or zone, if North and 机房二 share a VLAN.',
     ],
     [
       'without zones',
@@ -53,7 +53,7 @@ describe('a VIP whose hosts may be in two subnets', () => {
         .with(({ hosts }) => {
           Object.assign(hosts.at(-1) ?? {}, { addresses: ['10.0.1.8'] });
         }),
-      'Survives any one host, if lb-2 and lb-1 share a subnet.',
+      'Survives the loss of any one host, if lb-2 and lb-1 are on the same subnet.',
     ],
     [
       'of masters with kube-vip',
@@ -70,7 +70,7 @@ describe('a VIP whose hosts may be in two subnets', () => {
     [
       'and a VIP outside both',
       topology().stacked(3).loadBalancers(2).vip('10.9.9.9'),
-      'No request reaches a working API, unless 10.9.9.9 is in the subnet of lb-1 and lb-2.',
+      'The API is unavailable, unless 10.9.9.9 is on the same subnet as lb-1 and lb-2.',
     ],
   ])('%s', (_, builder, expected) => {
     const design = builder.build();
@@ -83,14 +83,16 @@ describe('a VIP whose hosts may be in two subnets', () => {
   it('takes an answer', () => {
     const design = vipAcrossZones(['10.20.1.5', '10.20.2.5'], '10.20.1.100').build();
     const yes = answerFirstQuestion(design, 'Same VLAN');
-    expect(yes.sentence).toBe('Survives any one host or zone, if lb-1 and lb-2 share a subnet.');
+    expect(yes.sentence).toBe(
+      'Survives the loss of any one host or zone, if lb-1 and lb-2 are on the same subnet.',
+    );
     const joined = answerFirstQuestion(yes.after, 'Yes, 10.20.0.0/22');
     expect([joined.rules.includes('lb/vip-subnet'), joined.unknown, joined.sentence]).toEqual([
       false,
       [],
       undefined,
     ]);
-    const no = answerFirstQuestion(design, 'Routed');
+    const no = answerFirstQuestion(design, 'Routed (layer 3)');
     expect([no.rules.includes('lb/vip-subnet'), no.unknown, no.sentence]).toEqual([
       true,
       [],
@@ -112,29 +114,29 @@ describe('parts that no file names', () => {
       'a second load balancer',
       listing(topology().stacked(3).loadBalancers(1), 'load-balancers'),
       'Fails if lb-1 is lost, unless there is a second load balancer.',
-      'There are two, with a VIP',
+      'Yes, a pair with a VIP',
       'Only one',
     ],
     [
       'any load balancer',
       listing(topology().stacked(3), 'load-balancers'),
       'Fails if master-1 is lost, unless there is a load balancer in front of the masters.',
-      'Two share a VIP or DNS name',
-      'There is none',
+      'Two, with a VIP or DNS name',
+      'No load balancer',
     ],
     [
       'their VIP',
       listing(topology().stacked(3).loadBalancers(2), 'load-balancers'),
-      'Survives any one host, if the load balancers share a VIP.',
-      'They do',
-      'They don’t',
+      'Survives the loss of any one host, if the load balancers share a VIP.',
+      'Yes, they do',
+      'No, they don’t',
     ],
     [
       'more masters',
       listing(topology().stacked(1).loadBalancers(2).vip('10.0.0.100'), 'masters'),
       'Fails if master-1 is lost, unless there are more masters.',
-      'There are',
-      'There aren’t',
+      'Yes, there are more',
+      'No, that’s all',
     ],
     [
       'where etcd runs, with too few masters for it',
@@ -168,14 +170,14 @@ describe('parts that no file names', () => {
       'masters',
     );
     expect(printedVerdict(design)).toContain(
-      'If there are more masters and there is a second load balancer: Survives any one host.',
+      'If there are more masters and there is a second load balancer: Survives the loss of any one host.',
     );
   });
 
   it('takes etcd to be on the masters, and says so', () => {
     const design = topology().stacked(1).loadBalancers(2).vip('10.0.0.100');
     expect(printedVerdict(listing(design, 'masters', 'etcd-placement'))).toContain(
-      'If there are more masters and etcd runs on the masters: Survives any one host.',
+      'If there are more masters and etcd runs on the masters: Survives the loss of any one host.',
     );
   });
 
@@ -196,7 +198,7 @@ it('asks whether an assumed value is right', () => {
   const kubernetesVersion = usualKubernetesVersion(design.cluster);
   const question = questionOf(index, { fact: 'kubernetes-version' });
   expect(question && inEnglish(question.text)).toBe(
-    `Is ${kubernetesVersion} the right Kubernetes version?`,
+    `Is ${kubernetesVersion} the correct Kubernetes version?`,
   );
   const [answer] = question?.answers ?? [];
   const after = answer && applyFix(design, answer);
@@ -206,9 +208,9 @@ it('asks whether an assumed value is right', () => {
 });
 
 it.each([
-  ['backup', 'Nowhere', 'etcd/no-backup'],
-  ['certificate-lifetime', 'They aren’t', 'security/cert-short'],
-  ['zones', 'One zone for all', 'failure-domain/undefined'],
+  ['backup', 'No backups', 'etcd/no-backup'],
+  ['certificate-lifetime', 'No', 'security/cert-short'],
+  ['zones', 'All in one zone', 'failure-domain/undefined'],
 ])('takes “no” for an answer about %s', (fact, label, rule) => {
   const element = fact === 'zones' ? undefined : 'etcd';
   const design = topology()
@@ -265,7 +267,7 @@ describe('a wide prefix length of a VIP', () => {
     expect(yes.rules.filter((rule) => rule.startsWith('lb/vip'))).toEqual([]);
     expect(yes.sentence).toBeUndefined();
 
-    const no = answerFirstQuestion(design, 'Routed');
+    const no = answerFirstQuestion(design, 'Routed (layer 3)');
     expect(computeTolerance(indexTopology(no.after)).tolerates.zone?.tolerated).toBe(0);
     expect(no.rules).toContain('lb/vip-subnet');
     expect(no.sentence).toBeUndefined();

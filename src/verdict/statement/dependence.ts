@@ -28,7 +28,7 @@ export interface Dependence {
   readonly index: TopologyIndex;
 }
 
-const texts = localizedTexts({ both: { en: '{one} and {next}', as: 'conditions' } });
+const texts = localizedTexts({ both: { en: '{one}, and {next}', as: 'conditions' } });
 
 /**
  * Returns the unknown facts that a result depends on. Undefined if the best case changes nothing.

@@ -58,7 +58,7 @@ it('says first that two masters most likely survive nothing, and keeps their pro
     'kube-vip.yaml': kubeVip,
   });
   expect(text).toBe(
-    'Fails if m1 or m2 is lost, unless etcd runs on other hosts. If so: Survives any one host.',
+    'Fails if m1 or m2 is lost, unless etcd runs on other hosts. If so: Survives the loss of any one host.',
   );
   expect(alarms).toEqual([]);
   expect(conditional).toContain('control-plane/two-masters-stacked');
@@ -91,7 +91,7 @@ it('stores a port on which nothing listens', async () => {
     'kube-vip.yaml': kubeVip,
     'kubeadm.yaml': kubeadmConfig('10.0.0.100:8443'),
   });
-  expect(text).toBe('No request reaches a working API: nothing listens on port 8443 of api-vip.');
+  expect(text).toBe('The API is unavailable: nothing is listening on port 8443 on api-vip.');
   expect(alarms).toEqual(['control-plane/endpoint-port']);
 });
 
@@ -100,7 +100,9 @@ it('does not take a load balancer that nobody has seen to be redundant', async (
     'hosts.csv': mastersCsv(3),
     'kubeadm.yaml': kubeadmConfig('10.0.0.100:6443'),
   });
-  expect(text).toBe('Survives any one host, if a redundant load balancer answers at 10.0.0.100.');
+  expect(text).toBe(
+    'Survives the loss of any one host, if a redundant load balancer answers at 10.0.0.100.',
+  );
 });
 
 it('does not call a host fatal that it invented', async () => {
@@ -109,7 +111,7 @@ it('does not call a host fatal that it invented', async () => {
     'keepalived.conf': withoutCheck,
     'kubeadm.yaml': kubeadmConfig('10.0.0.100:8443'),
   });
-  expect(text).toBe('What the API survives depends on parts that Quorate did not find.');
+  expect(text).toBe('Failure tolerance depends on components that Quorate could not find.');
 });
 
 it('says the same of a design whose addresses are missing', () => {
@@ -161,7 +163,7 @@ it('counts no etcd member that only the better answer would add', () => {
 it('says that a proxy on each node serves only the nodes, until kubectl has an endpoint', () => {
   const design = topology().stacked(3).workers(1).nodeProxy().build();
   expect(printedVerdict(design)).toContain(
-    'Survives any one host for the nodes (kubectl and other outside clients know one master)',
+    'Survives the loss of any one host (nodes fail over, but kubectl and other external clients depend on one master)',
   );
   expect(printedVerdict(runCommands(design, { type: 'add-endpoint', kind: 'dns' }))).not.toContain(
     'for the nodes',

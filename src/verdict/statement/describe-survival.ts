@@ -30,11 +30,11 @@ const texts = localizedTexts({
   both: { en: '{one}. {next}', as: 'verdict' },
   if: 'if {condition}',
   unless: 'unless {condition}',
-  more: '{one} and {count} more assumptions hold',
+  more: '{one}, and {count} other assumptions hold',
   otherwise: 'Otherwise: {verdict}',
   ifSo: 'If so: {verdict}',
   ifAll: 'If {condition}: {verdict}',
-  unknown: 'What the API survives depends on parts that Quorate did not find',
+  unknown: 'Failure tolerance depends on components that Quorate could not find',
 });
 
 /**

@@ -8,9 +8,9 @@ import {
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 
 const texts = localizedTexts({
-  wait: 'kubectl and kubelets wait up to {wait} s for each lost address, and {open} s on open connections. Other clients can differ',
+  wait: 'kubectl and kubelets wait up to {wait} s for each unreachable address, and {open} s on open connections. Other clients may behave differently',
   outside:
-    'kubectl waits up to {wait} s for each lost address, and {open} s on open connections. Other clients can differ',
+    'kubectl waits up to {wait} s for each unreachable address, and {open} s on open connections. Other clients may behave differently',
 });
 
 /**

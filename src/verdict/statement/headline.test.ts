@@ -14,15 +14,15 @@ it.each([
   ['single-master', 'Fails if master-1 is lost.'],
   [
     'stacked-3-zones',
-    'Survives any one host or zone. Needs one VLAN across zone-a and zone-b, and independent links between zone-a, zone-b and zone-c. While a zone is down, the next failure can stop the API.',
+    'Survives the loss of any one host or zone. Needs one VLAN across zone-a and zone-b, and independent links between zone-a, zone-b and zone-c. During a zone outage, one more failure could take the API down.',
   ],
   [
     'stacked-5-2-2-1',
-    'Survives any two hosts or one zone. Needs one VLAN across zone-a, zone-b and zone-c, and independent links between zone-a, zone-b and zone-c. While a zone is down, the next failure can stop the API.',
+    'Survives the loss of any two hosts or one zone. Needs one VLAN across zone-a, zone-b and zone-c, and independent links between zone-a, zone-b and zone-c. During a zone outage, one more failure could take the API down.',
   ],
   [
     'bad-two-zones-2-1',
-    'Fails if zone-a is lost: only 1 of 3 etcd members is left. Survives any one host.',
+    'Fails if zone-a is lost: etcd loses quorum (1 of 3 members left). Survives the loss of any one host.',
   ],
 ])('says of %s: %s', (id, expected) => {
   expect(sentenceOf(template(id))).toBe(expected);
@@ -49,7 +49,7 @@ it('says how long clients wait for a dead address', () => {
     })
     .build();
   expect(sentenceOf(design)).toBe(
-    'Survives any one host. kubectl and kubelets wait up to 15 s for each lost address, and 45 s on open connections. Other clients can differ.',
+    'Survives the loss of any one host. kubectl and kubelets wait up to 15 s for each unreachable address, and 45 s on open connections. Other clients may behave differently.',
   );
 });
 
@@ -65,7 +65,7 @@ it('names etcd if kube-vip gives up its address only because of that', () => {
     })
     .build();
   expect(sentenceOf(design)).toMatch(
-    /^Fails if \S+ is lost: only 2 of 4 etcd members are left\. Survives any one host\./,
+    /^Fails if \S+ is lost: etcd loses quorum \(2 of 4 members left\)\. Survives the loss of any one host\./,
   );
 });
 
@@ -91,28 +91,26 @@ it('says what it assumes, because nobody knows it', () => {
         .build(),
     );
   expect(deleted('host-m3')).toBe(
-    'Fails if master-1 or master-2 is lost, unless “master-3” is still running. If so: Survives any one host.',
+    'Fails if master-1 or master-2 is lost, unless “master-3” is still running. If so: Survives the loss of any one host.',
   );
-  expect(deleted('host-m2', 'host-m3')).toMatch(
-    /^No request reaches a working API, unless “master-/,
-  );
+  expect(deleted('host-m2', 'host-m3')).toMatch(/^The API is unavailable, unless “master-/);
 });
 
 it.each([
   [
     'a VIP without an address',
     topology().stacked(3).loadBalancers(2).vip(''),
-    'Survives any one host.',
+    'Survives the loss of any one host.',
   ],
   [
     'kube-vip without one, and no endpoint',
     topology().cluster({ endpoint: '' }).zones(3).stacked(3).kubeVip('').oneSegment(),
-    'Survives any one host or zone. Needs one VLAN across zone-a, zone-b and zone-c, and independent links between zone-a, zone-b and zone-c. While a zone is down, the next failure can stop the API.',
+    'Survives the loss of any one host or zone. Needs one VLAN across zone-a, zone-b and zone-c, and independent links between zone-a, zone-b and zone-c. During a zone outage, one more failure could take the API down.',
   ],
   [
     'no endpoint in front of a VIP',
     topology().cluster({ endpoint: ' ' }).stacked(3).loadBalancers(2).vip('10.0.0.100'),
-    'Survives any one host.',
+    'Survives the loss of any one host.',
   ],
   [
     'a host without an address, and a fatal zone',
@@ -123,7 +121,7 @@ it.each([
       .vip('10.0.0.100')
       .oneSegment()
       .with(({ hosts }) => Object.assign(hosts[0] ?? {}, { addresses: [] })),
-    'Fails if zone-a is lost: only 1 of 3 etcd members is left. Survives any one host.',
+    'Fails if zone-a is lost: etcd loses quorum (1 of 3 members left). Survives the loss of any one host.',
   ],
   [
     'a VIP whose address exists, but is unknown',
@@ -134,7 +132,7 @@ it.each([
       .with(({ checks }) => {
         checks.unknown = [{ fact: 'vip-address', element: 'vip' }];
       }),
-    'Survives any one host.',
+    'Survives the loss of any one host.',
   ],
   [
     'a missing address that somebody accepts',
@@ -145,7 +143,7 @@ it.each([
       .with(({ checks }) => {
         checks.waivers = [{ rule: 'lb/vip-missing', severity: 'off', reason: 'reserved by IPAM' }];
       }),
-    'Survives any one host.',
+    'Survives the loss of any one host.',
   ],
 ])('is about the topology, so it is the same for %s', (_, design, expected) => {
   expect(sentenceOf(design.build())).toBe(expected);
@@ -160,7 +158,9 @@ it('does not say that no working master is left if the endpoint only misses the 
       links.push({ id: 'to-first', kind: 'forwards', from: 'api', to: 'm1', mode: 'active' });
     })
     .build();
-  expect(sentenceOf(design)).toMatch(/master-1 is lost: the API endpoint leads to no other master/);
+  expect(sentenceOf(design)).toMatch(
+    /master-1 is lost: the API endpoint does not point to any other master/,
+  );
 });
 
 it('names the hypervisor that has the whole control plane', () => {
@@ -169,7 +169,7 @@ it('names the hypervisor that has the whole control plane', () => {
     .stacked(3, { in: ['pve-a'] })
     .kubeVip('10.0.0.100');
   expect(sentenceOf(design.build())).toBe(
-    'Fails if pve-a is lost: no etcd member is left. Survives any one host.',
+    'Fails if pve-a is lost: no etcd members are left. Survives the loss of any one host.',
   );
 });
 
@@ -183,7 +183,7 @@ it.each([
     .vip('10.0.0.100', { check: 'none' })
     .build();
   expect(sentenceOf(design)).toBe(
-    `Fails if ${program} on lb-1 stops. Survives any one host that fails completely.`,
+    `Fails if ${program} on lb-1 stops. Survives the complete failure of any one host.`,
   );
   expect(sentenceOf(design, 'zh')).toContain(`lb-1 上的 ${program} 退出时，API 停止服务。`);
 });
@@ -191,12 +191,16 @@ it.each([
 it('names the cause of the hosts that it lists, and then the others', () => {
   const design = topology().controlPlanes(2).externalEtcd(2).loadBalancers(1).vip('10.0.0.100');
   expect(sentenceOf(design.build())).toBe(
-    'Fails if etcd-1 or etcd-2 is lost: only 1 of 2 etcd members is left. The loss of lb-1 is fatal, too.',
+    'Fails if etcd-1 or etcd-2 is lost: etcd loses quorum (1 of 2 members left). Also fails if lb-1 is lost.',
   );
 });
 
 it.each([
-  ['the one zone of a design', topology().zones(1).stacked(3), /^Survives any one host\.$/],
+  [
+    'the one zone of a design',
+    topology().zones(1).stacked(3),
+    /^Survives the loss of any one host\.$/,
+  ],
   [
     'that zone next to an empty one',
     topology()
@@ -224,12 +228,14 @@ it('counts a load balancer of the company with one device as a single loss', () 
   const design = topology()
     .stacked(3)
     .externalLoadBalancer([], { devices: [{ name: 'f5-1' }] });
-  expect(sentenceOf(design.build())).toMatch(/^Fails if f5 is lost: no device of f5 is left\./);
+  expect(sentenceOf(design.build())).toMatch(
+    /^Fails if f5 is lost: f5 has no working device left\./,
+  );
 });
 
 it('does not say that no load balancer is left if clients only do not use the other one', () => {
   expect(sentenceOf(topology().stacked(3).loadBalancers(2).build())).toBe(
-    'Fails if lb-1 is lost: clients know only lb-1.',
+    'Fails if lb-1 is lost: clients connect only to lb-1.',
   );
 });
 

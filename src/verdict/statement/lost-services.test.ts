@@ -47,21 +47,21 @@ function tell(design: TopologyBuilder, scenario: Scenario) {
 
 it('names the services of a lost zone, and qualifies where pods start', () => {
   const { result, details, timelines } = tell(served(), { failed: ['zone-a'] });
-  expect(result).toMatch(/^The API keeps working/);
+  expect(result).toMatch(/^The API stays up/);
   expect(details).toContain('zone-a is lost. Bastion and Harbor are down too.');
-  expect(timelines[0]).toContain('Bastion is down with bastion-1. Administrators need');
-  expect(timelines[0]).toContain('start elsewhere. Those that use images from Harbor start only');
+  expect(timelines[0]).toContain('Bastion went down with bastion-1. Administrators need');
+  expect(timelines[0]).toContain('start elsewhere. Pods that use images from Harbor start only');
 });
 
 it('answers about the service if only its host fails, or the service itself', () => {
   expect(tell(served(), { failed: ['harbor-1'] })).toMatchObject({
-    result: 'Harbor is down, but the API keeps working',
+    result: 'Harbor is down, but the API stays up',
     details:
-      'harbor-1 is lost. Pods that use its images start only on nodes that already have them.',
+      'harbor-1 is lost. Pods that use its images can start only on nodes that have already pulled them.',
   });
   expect(tell(served(), { failed: ['service:ntp'] })).toMatchObject({
-    result: 'NTP is down, but the API keeps working',
-    details: 'The clocks of the hosts slowly drift apart.',
+    result: 'NTP is down, but the API stays up',
+    details: 'The hosts’ clocks slowly drift apart.',
   });
 });
 
@@ -84,12 +84,10 @@ it('reports lost DNS in the headline only if clients need it for the API', () =>
   const lost = tell(behindName(), { failed: ['zone-b'] });
   expect(lost).toMatchObject({
     colour: 'amber',
-    result: 'The API runs, but clients cannot resolve its name',
+    result: 'The API is up, but clients cannot resolve its name',
   });
-  expect(lost.timelines[0]).not.toContain('All requests work');
-  expect(tell(served(), { failed: ['dns-1'] }).result).toBe(
-    'DNS is down, but the API keeps working',
-  );
+  expect(lost.timelines[0]).not.toContain('All requests succeed');
+  expect(tell(served(), { failed: ['dns-1'] }).result).toBe('DNS is down, but the API stays up');
   const waived = behindName().with(({ checks }) =>
     checks.waivers.push({
       rule: 'network/endpoint-dns-internal',

@@ -24,7 +24,7 @@ it('is amber, and names the link, if some requests fail', () => {
 
 it('is red only if the API stops with every answer to the open questions', () => {
   const design = () => topology().stacked(3).loadBalancers(1);
-  expect(resultOfLosing(design(), 'host-lb1')).toMatch(/^red \| The API stops \|/);
+  expect(resultOfLosing(design(), 'host-lb1')).toMatch(/^red \| The API goes down \|/);
   const open = design().with(({ checks }) => void (checks.unknown = [{ fact: 'load-balancers' }]));
-  expect(resultOfLosing(open, 'host-lb1')).toMatch(/^amber \| The API stops, unless /);
+  expect(resultOfLosing(open, 'host-lb1')).toMatch(/^amber \| The API goes down, unless /);
 });

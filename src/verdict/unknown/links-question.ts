@@ -11,11 +11,13 @@ import type { Definition, FurtherAnswer } from './definition.ts';
 const texts = localizedTexts({
   nameOfOne: 'links of {names}',
   name: 'links between {names}',
-  ofAll: 'Do {names} still reach each other while one of them is down?',
-  ofSome: 'Do {names} reach each other without passing through another zone?',
-  ofOne: 'Does {names} reach each of {others} without passing through another zone?',
-  between: '{names} have independent links',
-  direct: '{names} are linked directly',
+  ofAll:
+    'Do {names} have independent links, so that if one of these zones goes down, the others can still reach each other?',
+  ofSome: 'Do {names} have direct links to each other that do not pass through another zone?',
+  ofOne:
+    'Does {names} have independent links to {others}, so that it can reach each of them without passing through another zone?',
+  between: 'there are independent links between {names}',
+  direct: 'there are direct links between {names}',
   fromOne: '{names} has independent links to {others}',
   independent: 'Independent links',
   linked: 'Linked directly',

@@ -15,11 +15,11 @@ import type { Definition, FurtherAnswer } from './definition.ts';
 import { locationsIn } from '../../design/model/storage.ts';
 
 const inLocation = localizedTexts({
-  question: 'In which {kind} {count|is|are} {names}?',
+  question: 'Which {kind} {count|is|are} {names} in?',
   one: '{names} is in a separate {kind}',
   each: '{names} are each in a separate {kind}',
   apart: 'In another {kind}',
-  eachApart: 'A separate {kind} for each',
+  eachApart: 'Each in its own {kind}',
   firstApart: '{name} is in another {kind}',
   there: { en: 'In {place}', as: 'answer' },
   firstThere: { en: '{name} is in {place}', as: 'answer' },
@@ -27,12 +27,12 @@ const inLocation = localizedTexts({
 });
 
 const onHypervisor: typeof inLocation = localizedTexts({
-  question: 'On which hypervisor {count|is|are} {names}?',
-  one: '{names} is a separate machine',
-  each: '{names} are separate machines',
-  apart: 'It is a separate machine',
-  eachApart: 'They are separate machines',
-  firstApart: '{name} is a separate machine',
+  question: 'Which hypervisor {count|is|are} {names} on?',
+  one: '{names} does not share a hypervisor',
+  each: '{names} are on separate physical machines',
+  apart: 'Dedicated machine',
+  eachApart: 'Separate machines',
+  firstApart: '{name} is on its own machine',
   there: { en: 'On {place}', as: 'answer' },
   firstThere: { en: '{name} is on {place}', as: 'answer' },
   allThere: { en: 'All on {place}', as: 'answer' },

@@ -152,10 +152,10 @@ export function sameLocationQuestion(
     ...(one.name.trim() === other.name.trim()
       ? {
           question: {
-            en: 'Are “{one}” with {inOne} and “{other}” with {inOther} the same {kind}?',
+            en: 'Are “{one}” (which contains {inOne}) and “{other}” (which contains {inOther}) the same {kind}?',
           },
           condition: {
-            en: '“{one}” with {inOne} and “{other}” with {inOther} are not the same {kind}',
+            en: '“{one}” (which contains {inOne}) and “{other}” (which contains {inOther}) are not the same {kind}',
           },
         }
       : {

@@ -25,8 +25,8 @@ export function shapeQuestionTexts(
   const names = cells.flatMap(({ host }) => (ofApi.has(host.id) ? host.name : []));
   return {
     name: { en: 'meaning of “{shape}” in the diagram' },
-    question: { en: 'The diagram links {names} to “{shape}”. What is that?' },
-    condition: { en: '“{shape}” is no hypervisor, location or storage' },
+    question: { en: 'The diagram connects {names} to “{shape}”. What is it?' },
+    condition: { en: '“{shape}” is not a hypervisor, location or storage' },
     data: { names: joinWithAnd(names), shape: cells[0]?.cell ?? '' },
   };
 }

@@ -28,14 +28,14 @@ import type { Definition, FurtherAnswer } from './definition.ts';
 
 const texts = localizedTexts({
   crossing:
-    'The {kinds} of the list cross other locations, so Quorate cannot nest them and does not count their loss. Which applies?',
+    'The {kinds} in your list overlap other locations, so Quorate cannot nest them and does not count their failures. Which of these applies?',
   fatal:
-    'The {kinds} of the list cross other locations, so Quorate cannot nest them. Losing {fatal} would stop the API. Which applies?',
+    'The {kinds} in your list overlap other locations, so Quorate cannot nest them. Losing {fatal} would take the API down. Which of these applies?',
   noFailure: 'the {kind} {names} {count|does|do} not fail',
   hasTwo: 'Each host has a second one',
-  leaveOut: 'Do not count them',
+  leaveOut: 'Ignore them',
   perZone: 'Each zone has its own',
-  instead: 'Count them instead of the {others}',
+  instead: 'Use them instead of the {others}',
 });
 
 function openCellsOf({ topology }: TopologyIndex, column: string | undefined): GroupCell[] {
@@ -85,12 +85,12 @@ export function sharedCellQuestion(
   if (kind !== undefined) return crossingQuestion(index, kind, cells, close);
   const names = cells.map(({ host }) => index.hosts.get(host)?.name ?? '');
   return {
-    question: { en: 'The list names no storage for {names}. What do these empty cells mean?' },
-    condition: { en: 'the empty storage cells mean local disks' },
+    question: { en: 'The storage column is blank for {names}. What does that mean?' },
+    condition: { en: 'blank storage cells mean local disks' },
     data: { names: names.length > 4 ? [...names.slice(0, 4), '…'] : joinWithAnd(names) },
     yes: [{ en: 'Local disks' }, close],
     no: [
-      { en: 'The storage above' },
+      { en: 'Same as the row above' },
       (draft) => {
         close(draft);
         for (const { name, hosts } of groupsOf(cells))

@@ -125,7 +125,9 @@ it.each([1, 3])(
   (zones) => {
     const typed = typeAddress(sketch(zones, 0, '10.42.71.10'), 'host-lb1', '10.42.17.5');
     const design = zones === 1 ? typed : answerFirstQuestion(typed, 'Same VLAN').after;
-    expect(conditionalVerdictText(design)).toContain('unless 10.42.71.10 is in the subnet of lb-1');
+    expect(conditionalVerdictText(design)).toContain(
+      'unless 10.42.71.10 is on the same subnet as lb-1',
+    );
     const { after } = answerFirstQuestion(design, 'No, the hosts are in 10.42.17.0/24');
     expect(after.network.hostSubnets).toMatchObject([{ cidr: '10.42.17.0/24' }]);
     expect(judge(indexTopology(after)).colour).toBe('red');
@@ -147,7 +149,9 @@ it.each([
     (each, name, at) => typeAddress(each, `host-${name}`, addresses[at]!),
     templateById('stacked-3-zones')!.build(),
   );
-  const answered = ['Same VLAN', 'Routed'].map((label) => answerFirstQuestion(design, label).after);
+  const answered = ['Same VLAN', 'Routed (layer 3)'].map(
+    (label) => answerFirstQuestion(design, label).after,
+  );
   expect([design, ...answered].map((each) => judge(indexTopology(each)).colour)).toEqual([
     'amber',
     'green',

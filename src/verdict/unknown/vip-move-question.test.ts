@@ -67,13 +67,13 @@ describe('a VIP across zones', () => {
 
   it.each([
     ['without subnets', across().build()],
-    ['in one subnet', inSubnet.build()],
+    ['in the same subnet', inSubnet.build()],
     ['in another cloud', across().cluster({ environment: 'other' }).build()],
   ])('has one question %s, which addresses do not bring back', (_, design) => {
     expect(judge(indexTopology(design)).facts).toHaveLength(1);
     const isCloud = design.cluster.environment === 'other';
-    const yes = answerFirstQuestion(design, isCloud ? 'It can move' : 'Same VLAN').after;
-    const no = answerFirstQuestion(design, isCloud ? 'It cannot' : 'Routed').after;
+    const yes = answerFirstQuestion(design, isCloud ? 'Yes, via ARP' : 'Same VLAN').after;
+    const no = answerFirstQuestion(design, isCloud ? 'No, it can’t' : 'Routed (layer 3)').after;
     expect([design, yes, no].map(colourOf)).toEqual(['amber', 'green', 'red']);
     for (const answered of [yes, no])
       expect(judge(indexTopology(withAddress(answered, 'host-lb2', '10.0.0.77'))).facts).toEqual(

@@ -40,7 +40,7 @@ it('names no folder for a load balancer without files', () => {
   const design = designWithEndpoint('cloud');
   for (const each of design.endpoints) if (each.kind === 'cloud-lb') each.provider = 'other';
   const [step] = planWithTexts(designWithEndpoint('vip'), design).steps('add-endpoint');
-  expect(step?.run).toContain('forward TCP 6443 to port 6443');
+  expect(step?.run).toContain('forward TCP port 6443 to port 6443');
   expect(step?.run).not.toContain('cloud/');
 });
 

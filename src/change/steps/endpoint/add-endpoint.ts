@@ -21,7 +21,7 @@ import {
 } from './endpoint-programs.ts';
 
 const tryByHand = {
-  en: 'The design has no address for “{name}”, so the plan cannot test it. On a node, run `curl -fk https://ADDRESS:{port}/readyz` with its new address. Go on only if the answer is `ok`.',
+  en: 'The design has no address for “{name}”, so the plan cannot test it. On a node, run `curl -fk https://ADDRESS:{port}/readyz` with the new endpoint’s address. Continue only if the response is `ok`.',
 };
 
 /**
@@ -34,7 +34,10 @@ export function planAddEndpoint(
   files: Topology,
 ): void {
   const after = withAddedElements(draft.now, draft.goal, [endpoint.id]);
-  const title = message({ en: 'Add {name} next to the current endpoint' }, { name: endpoint.name });
+  const title = message(
+    { en: 'Add {name} alongside the current endpoint' },
+    { name: endpoint.name },
+  );
   const holders = vipHolderHosts(draft, after, endpoint.id);
   if (endpoint.kind === 'kube-vip' && holders.length === 0) {
     draft.adoptUnplannedChanges(after);
@@ -65,7 +68,7 @@ export function planAddEndpoint(
         : [
             stepText(
               {
-                en: 'kube-vip has run on {names} since the join. The rollback of this step stops it there too.',
+                en: 'kube-vip has been running on {names} since joining the cluster. Rolling back this step stops it there too.',
               },
               { names },
             ),

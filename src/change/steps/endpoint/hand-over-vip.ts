@@ -86,16 +86,16 @@ export function handOverVip(
       message(
         oldAddress === address
           ? {
-              en: 'The old and the new endpoint have the same address, so clients lose the API during this step. To avoid this, give the new endpoint its own address.',
+              en: 'The old and new endpoints have the same address, so clients cannot reach the API during this step. To avoid this, give the new endpoint its own address.',
             }
           : {
-              en: 'A master runs only one kube-vip, so clients lose the API until they use the new address.',
+              en: 'Each master runs only one kube-vip instance, so clients cannot reach the API until they switch to the new address.',
             },
       ),
     ],
     run: [
       ...installation.run,
-      stepText({ en: 'The old endpoint gives up the address, and the new one takes it:' }),
+      stepText({ en: 'The old endpoint releases the address, and the new one takes it over:' }),
       ...stopEndpoint(draft, now, old, old.kind === next.kind ? holders : []),
       ...startEndpoint(draft, after, next, draft.folderOf(files)),
       ...(master ? [stepCommands(waitForApiAt(master, apiHostAndPort(to)))] : []),
@@ -117,7 +117,7 @@ export function handOverVip(
     ],
     undo: [
       stepText({
-        en: 'The next commands stop the new endpoint, restore the files, and start the old endpoint. If the address changed, change DNS back.',
+        en: 'The next commands stop the new endpoint, restore the files, and start the old endpoint. If the address changed, revert the DNS record.',
       }),
       // The rollback of the files also stops a new keepalived.
       ...(next.kind === 'vip' ? [] : stopEndpoint(draft, after, next)),

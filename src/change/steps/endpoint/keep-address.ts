@@ -35,32 +35,32 @@ import { planInstallation } from '../files/install-files.ts';
 
 const texts = localizedTexts({
   addTitle: 'Give {host} the second address {own}',
-  add: 'Add {own} to the network settings of {host}, permanently and on the interface that has {address}. Keep {address} for now. No other device may have {own}.',
+  add: 'Add {own} permanently to the network settings of {host}, on the interface that has {address}. Keep {address} for now. Make sure that no other device uses {own}.',
   compare: 'This command shows what the next step changes on {host}.',
   added:
-    '{host} must have both addresses, and reach the masters from {own}. If a firewall allows only {address}, allow {own} too.',
+    '{host} must have both addresses, and be able to reach the masters from {own}. If a firewall allows only {address}, allow {own} too.',
   bound:
-    'No program on {host} may listen only at {address}, because it could not start while another host has the VIP. Make it listen at all addresses, as with `bind *:6443`, or set `{setting}=1` permanently.',
+    'No process on {host} may bind specifically to {address}, because it would fail to start while another host holds the VIP. Make it listen on all addresses, for example with `bind *:6443`, or set `{setting}=1` permanently.',
   noKeepalived:
-    'keepalived must not run on {host} yet, because it must wait until the address is free.',
+    'keepalived must not be running on {host} yet. It can start only after the address has been released.',
   undoAdd: 'Remove {own} from the network settings of {host}.',
   title: 'Make {address} the VIP',
   shortOutage:
-    'The API is unavailable at {address} for about {seconds} s after you remove this address from {host}. If you reboot the host for that, add the time of the reboot. Workloads keep running.',
+    'The API is unavailable at {address} for about {seconds} s after you remove this address from {host}. If you reboot the host to apply the change, add the reboot time. Workloads keep running.',
   longOutage:
-    'The API is unavailable at {address} from the moment you remove this address from {host} until about {seconds} s after install.sh has ended there. Workloads keep running, but Kubernetes can evict pods after five minutes.',
+    'The API is unavailable at {address} from the moment you remove this address from {host} until about {seconds} s after install.sh finishes on that host. Workloads keep running, but Kubernetes can evict pods after five minutes.',
   otherServices:
-    'All other services at {address}, including ssh, are interrupted too. Later, the VIP can move to a host that lacks them. First point their clients to {own}.',
+    'All other services at {address}, including SSH, are also interrupted. Later, the VIP can fail over to a host that does not run them. Point their clients to {own} first.',
   holdBack: 'keepalived must not start while {host} has {address} as its own address:',
-  watch: 'This starts keepalived as soon as {host} has given up the address:',
+  watch: 'This command starts keepalived as soon as {host} has released the address:',
   remove:
-    'Remove {address} from the network settings of {host}, permanently, and apply them. Use its console, or log in at {own}. Then go on at once. A DNS name of the API must still point to {address}.',
-  check: 'keepalived runs, exactly one host has the VIP, and the API responds there.',
+    'Permanently remove {address} from the network settings of {host}, and apply the change. Use the host’s console, or log in at {own}. Then continue immediately. If the API has a DNS name, it must still point to {address}.',
+  check: 'keepalived is running, exactly one host holds the VIP, and the API responds on the VIP.',
   reboot:
-    'When another load balancer shares the VIP, reboot {host} once, and check that only one host has {address}. The plan cannot see whether the network settings or DHCP bring the old address back.',
+    'Once another load balancer shares the VIP, reboot {host} and check that only one host has {address}. The plan cannot detect whether the network settings or DHCP will restore the old address after a reboot.',
   undoFirst:
     'The next commands stop keepalived. The API is then unavailable at {address} until {host} has this address again.',
-  undo: 'Add {address} to the network settings of {host} again, and apply them. Keep {own}.',
+  undo: 'Add {address} back to the network settings of {host}, and apply the change. Keep {own}.',
 });
 
 const dropIns = '/etc/systemd/system/keepalived.service.d';

@@ -18,7 +18,7 @@ import { isHealthCheckedDns } from '../../../design/model/load-balancing/dns-set
 
 const texts = {
   port: {
-    en: 'The old and new port use the same address, so clients lose the API until they use the new port. To avoid this, give the new endpoint its own address.',
+    en: 'The old and new ports are on the same address, so clients cannot reach the API until they switch to the new port. To avoid this, give the new endpoint its own address.',
   },
 } satisfies Record<string, Localized>;
 
@@ -137,7 +137,7 @@ function dnsRecordOf({ host = '', addresses, endpoint }: ApiEndpoint) {
 export function restartKubeProxyItems(master: SiteHost): PlanItem[] {
   return [
     stepText({
-      en: 'kube-proxy keeps the `/etc/hosts` with which it started, so start it again:',
+      en: 'kube-proxy keeps using the `/etc/hosts` that it started with, so restart it:',
     }),
     stepCommands(onHost(master, restartKubeProxy)),
   ];
@@ -155,10 +155,10 @@ function dnsRecordChange(master: SiteHost, from: ApiEndpoint, to: ApiEndpoint): 
       byHand(
         isHealthCheckedDns(to.endpoint)
           ? {
-              en: 'Check with the network team that the pool of `{name}` in DNS has exactly these members: {addresses}.',
+              en: 'Check with the network team that the DNS pool for `{name}` has exactly these members: {addresses}.',
             }
           : {
-              en: 'In the DNS that hosts and users use, change the record of `{name}` to {addresses}. The cluster’s hosts are already updated.',
+              en: 'In the DNS that hosts and users use, change the record for `{name}` to {addresses}. The cluster’s hosts are already updated.',
             },
         dnsRecordOf(to),
       ),
@@ -166,7 +166,7 @@ function dnsRecordChange(master: SiteHost, from: ApiEndpoint, to: ApiEndpoint): 
     run: isHealthCheckedDns(to.endpoint) ? [] : restartKubeProxyItems(master),
     check: [
       stepText({
-        en: 'When the old record’s TTL has expired, the DNS no longer has the old address, and every host reaches the API. Until then, the old address must keep working. The list includes workers that are not in the design.',
+        en: 'Once the old record’s TTL has expired, DNS no longer returns the old address, and every host can reach the API. Until then, the old address must keep working. This check includes workers that are not in the design.',
       }),
       stepCommands(
         ...(gone.length === 0
@@ -209,7 +209,7 @@ export function undoClientMigration(
   return [
     ...kubeconfigChange(draft, to, from).run,
     stepCommands(editConfigMap(master, 'kube-system', 'kubeadm-config', swap)),
-    stepText({ en: 'Change `server` back in every kubeconfig of users and pipelines.' }),
+    stepText({ en: 'Change `server` back in every kubeconfig that users and pipelines use.' }),
   ];
 }
 
@@ -277,7 +277,7 @@ function kubeconfigChange(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint):
     hosts: [...masters, ...workers].map(({ host }) => host.id),
     run: [
       stepText({
-        en: 'kubeadm has no command for this. First change the kubeconfigs of the masters, then those that the cluster distributes, and last those of the workers:',
+        en: 'kubeadm has no command for this. Change the kubeconfigs on the masters first, then the ones that the cluster distributes, and finally the ones on the workers:',
       }),
       stepCommands(
         ...masters.map(switchMasterKubeconfigs),
@@ -300,13 +300,13 @@ function kubeconfigChange(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint):
           ]
         : []),
       byHand({
-        en: 'Give the new address to everyone else: change `server` in every kubeconfig of users and pipelines.',
+        en: 'Give the new address to all other clients: change `server` in every kubeconfig that users and pipelines use.',
       }),
     ],
     check: [
       stepText(
         {
-          en: 'Every node is Ready, and no worker uses {old}. The controller manager and scheduler of a master use its own address. Until then, the old address must keep working. The list includes workers that are not in the design. If one failed, change it by hand.',
+          en: 'Every node is Ready, and no worker uses {old}. Until this check passes, the old address must keep working. Each master’s controller manager and scheduler use that master’s own address. The check includes workers that are not in the design. If it fails for a worker, update that worker manually.',
         },
         { old },
       ),

@@ -35,7 +35,7 @@ export function startNodeProxies(draft: PlanDraft): void {
     changes: changesOnHosts(workers, [activeNodeProxyManifest, '/etc/hosts', 'kubelet']),
     run: [
       stepText({
-        en: 'The kubelet starts each proxy. Once it responds, install.sh makes the node resolve the API endpoint to it.',
+        en: 'The kubelet starts each proxy. Once the proxy responds, install.sh points the API endpoint on that node to it.',
       }),
       stepCommands(
         ...workers.flatMap((at) => [
@@ -72,11 +72,11 @@ export function stopNodeProxies(draft: PlanDraft, { name }: NodeProxy): void {
     run: [
       stepCommands(...workers.map((at) => onHost(at, `rm -f ${activeNodeProxyManifest}`))),
       stepText({
-        en: 'If another tool installed the proxies, delete its manifest in `/etc/kubernetes/manifests` of the workers instead.',
+        en: 'If another tool installed the proxies, delete its manifest from `/etc/kubernetes/manifests` on the workers instead.',
       }),
     ],
     check: [
-      stepText({ en: 'No worker has the proxy, and each one reaches the API.' }),
+      stepText({ en: 'The proxy is gone from every worker, and each worker can reach the API.' }),
       stepCommands(
         onAll(workers, `[ ! -e ${activeNodeProxyManifest} ]`),
         retryCommand(

@@ -66,7 +66,7 @@ export function planApiCertRenewal(
     away: masters.map(({ controlPlane }) => (controlPlane === undefined ? [] : [controlPlane.id])),
     run: [
       stepText({
-        en: 'Clients reject an API server whose certificate does not contain the name they use. Renew one master at a time. Masters whose certificate has the name are skipped. Each line waits until the master is ready again:',
+        en: 'Clients reject an API server whose certificate does not contain the name they use. Renew the certificate on one master at a time. Masters whose certificate already contains the name are skipped. Each command waits until the master is ready again:',
       }),
       stepCommands(
         ...masters.map((at) =>
@@ -83,7 +83,7 @@ export function planApiCertRenewal(
     ],
     undo: [
       stepText({
-        en: 'Put `apiserver.crt` and `apiserver.key` back from `/root/pki.before` and restart the API server in the same way.',
+        en: 'Restore `apiserver.crt` and `apiserver.key` from `/root/pki.before`, and restart the API server in the same way.',
       }),
     ],
   });

@@ -40,7 +40,11 @@ export function removeEndpoint(
     ...(isOutside && { looks: true }),
     run: [
       ...(isOutside
-        ? [stepText({ en: 'First check in its metrics that no client still uses it.' })]
+        ? [
+            stepText({
+              en: 'First check the old endpoint’s metrics to confirm that no client still uses it.',
+            }),
+          ]
         : []),
       ...stopEndpoint(draft, now, endpoint),
     ],
@@ -56,7 +60,7 @@ export function removeEndpoint(
     undo: isOutside
       ? [
           stepText({
-            en: 'Create it again from the files of the old design. It may get another address.',
+            en: 'Recreate the endpoint from the old design’s files. It may get a different address.',
           }),
         ]
       : startEndpoint(draft, now, endpoint, ''),

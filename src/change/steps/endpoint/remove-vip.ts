@@ -36,7 +36,7 @@ export function planVipRelease(draft: PlanDraft, vip: VipEndpoint): void {
   draft.add({
     kind: 'remove-endpoint',
     title: message(
-      { en: 'Take the VIP {name} from {hosts}' },
+      { en: 'Remove the VIP {name} from {hosts}' },
       { name: vip.name, hosts: holders.map(({ name }) => name) },
     ),
     hosts: holders.map(({ host }) => host.id),
@@ -53,7 +53,7 @@ export function planVipRelease(draft: PlanDraft, vip: VipEndpoint): void {
     changes: changesOnHosts(holders, ['keepalived']),
     run: stops.flatMap((stop) => balancerStopItems(stop.at, stop)),
     check: [
-      stepText({ en: 'These hosts can no longer take the VIP.' }),
+      stepText({ en: 'These hosts can no longer take over the VIP.' }),
       stepCommands(...stops.map(({ at, isOut }) => onHost(at, isOut))),
       ...apiRespondsCheck(draft),
     ],

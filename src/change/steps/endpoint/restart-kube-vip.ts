@@ -28,7 +28,7 @@ export function restartKubeVip(draft: PlanDraft): void {
     hosts,
     run: [
       stepText({
-        en: 'Restart kube-vip on one master at a time, and wait until it runs. If that master holds the VIP, clients wait a few seconds until a master takes it again.',
+        en: 'Restart kube-vip on one master at a time, and wait until it is running again. If that master holds the VIP, clients have to wait a few seconds until a master takes it over.',
       }),
       stepCommands(
         ...masters.flatMap((at) => [

@@ -83,14 +83,17 @@ function allowMemberOnMasters(draft: PlanDraft, at: SiteHost): PlanItem[] {
   );
   return lines.length === 0
     ? []
-    : [stepText({ en: 'Allow it in the masters’ firewall rules:' }), stepCommands(...lines)];
+    : [
+        stepText({ en: 'Allow the new member in the masters’ firewall rules:' }),
+        stepCommands(...lines),
+      ];
 }
 
 function allowMastersOnMember(draft: PlanDraft, at: SiteHost): PlanItem[] {
   const masters = stackedMemberHosts(draft);
   if (!hasHostFirewall(draft) || masters.length === 0) return [];
   return [
-    stepText({ en: 'Allow the masters in its own rules:' }),
+    stepText({ en: 'Allow the masters in the new member’s firewall rules:' }),
     stepCommands(allowEtcdAccess(at, 'etcd', 'etcd_members', masters)),
   ];
 }

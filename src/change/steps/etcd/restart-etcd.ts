@@ -42,13 +42,13 @@ export function restartEtcd(draft: PlanDraft): void {
       ),
     ],
     check: [
-      stepText({ en: 'Every member has started after its files changed, and etcd is healthy.' }),
+      stepText({ en: 'Every member has restarted since its files changed, and etcd is healthy.' }),
       withEtcdctl(through, onAll(hosts, startedAfterItsFiles), healthy),
     ],
     undo: [
       stepText(
         {
-          en: 'Put `/etc/etcd/etcd.env` back from `{folder}`, and restart the members in the same way.',
+          en: 'Restore `/etc/etcd/etcd.env` from `{folder}`, and restart the members in the same way.',
         },
         { folder: draft.filesOf(draft.installed.designOn(hosts[0]?.host.id ?? '')).saved },
       ),

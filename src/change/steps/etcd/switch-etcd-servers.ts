@@ -29,7 +29,7 @@ const texts = localizedTexts({
   toAll: 'Connect each master to all etcd members, one at a time',
   ownResponds: 'First check that the member on each master responds at 127.0.0.1:',
   restart:
-    'Each API server stops, gets the new list, and is ready again before the next one stops:',
+    'The API servers restart with the new list one at a time. Each must be ready again before the next one stops:',
   check: 'Every API server lists the new members and is ready.',
   backToStacked: 'While the stacked members still exist, run this on one master at a time:',
   backInWords: 'Restore the previous list in the same way, while its members still exist.',

@@ -180,7 +180,7 @@ export function containerdAdvice(old: Cluster, wanted: Cluster): PlanItem[] {
     advice.push(
       stepText(
         {
-          en: 'If install.sh reports that containerd does not use `{folder}`, set it as `config_path` of the registry in `/etc/containerd/config.toml`, and restart containerd. Containers keep running.',
+          en: 'If install.sh reports that containerd does not use `{folder}`, set the registry `config_path` to that directory in `/etc/containerd/config.toml`, and restart containerd. Containers keep running.',
         },
         { folder: mirrorsFolder },
       ),
@@ -190,7 +190,7 @@ export function containerdAdvice(old: Cluster, wanted: Cluster): PlanItem[] {
     advice.push(
       byHand(
         {
-          en: 'containerd still takes the pause image from the old registry. On every node, replace it in `/etc/containerd/config.toml` with the one that `kubeadm config images list --image-repository {registry}` prints, and restart containerd. Containers keep running. CoreDNS and kube-proxy keep their images until the next upgrade.',
+          en: 'containerd still pulls the pause image from the old registry. On every node, replace that image in `/etc/containerd/config.toml` with the one that `kubeadm config images list --image-repository {registry}` prints, and restart containerd. Containers keep running. CoreDNS and kube-proxy keep their images until the next upgrade.',
         },
         { registry: imageRegistry(wanted) ?? 'registry.k8s.io' },
       ),

@@ -81,13 +81,13 @@ export function removeFirewall(draft: PlanDraft): void {
     title: message({ en: 'Remove the firewall rules' }),
     hosts: hosts.map(({ host }) => host.id),
     run: [
-      byHand({ en: 'Protect etcd (ports 2379 and 2380) in another way first.' }),
+      byHand({ en: 'First protect etcd (ports 2379 and 2380) by other means.' }),
       runIfRulesExist(
         `${save} && systemctl disable --now ${unit} && { ${withoutNft} || nft "${tables}"; }`,
       ),
     ],
     check: [
-      stepText({ en: 'No host has a table of these rules.' }),
+      stepText({ en: 'The nftables tables for these rules are gone from every host.' }),
       runIfRulesExist(
         `${withoutNft} || { tables=$(nft list tables) && ! echo "$tables" | grep k8s_ha_; }`,
       ),

@@ -36,7 +36,7 @@ export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): vo
       ...(hasVip
         ? [
             stepText({
-              en: 'Stop keepalived first. If the VIP is here, it moves to another load balancer.',
+              en: 'Stop keepalived first. If this host holds the VIP, the VIP fails over to another load balancer.',
             }),
           ]
         : []),

@@ -12,11 +12,11 @@ import { filesOfHost } from '../../compare/host-files.ts';
 
 const texts = localizedTexts({
   instance:
-    'If you wrote or extended the config of keepalived on {host}, the plan does not stop it. Remove the `vrrp_instance` with {addresses} yourself, and reload keepalived. If it has no other instance, stop and disable it.',
-  port: 'If you wrote or extended the config of {program} on {host}, the plan does not stop it. Remove the section that listens on port {port} yourself, and reload {program}. If it serves nothing else, stop and disable it.',
-  back: 'If you changed or stopped {program} on {host} yourself, take that back now.',
+    'If you wrote or extended the keepalived config on {host}, the plan does not stop keepalived. Remove the `vrrp_instance` with {addresses} yourself, and reload keepalived. If it has no other instance, stop and disable it.',
+  port: 'If you wrote or extended the {program} config on {host}, the plan does not stop {program}. Remove the section that listens on port {port} yourself, and reload {program}. If it serves nothing else, stop and disable it.',
+  back: 'If you changed or stopped {program} on {host} yourself, undo that now.',
   question:
-    'This step gives up the VIP {addresses}, and stops keepalived where Quorate wrote its config. Clients that still use this address lose the API.',
+    'This step releases the VIP {addresses}, and stops keepalived on the hosts where Quorate wrote its config. Clients that still use this address lose access to the API.',
 });
 
 /** Takes a program of a load balancer out of the cluster's service. */

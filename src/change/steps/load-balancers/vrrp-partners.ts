@@ -45,7 +45,7 @@ export function vrrpPartnerChecks(draft: PlanDraft): PlanItem[] {
     return [
       failureHint(
         {
-          en: 'keepalived must have the VRRP settings of the running design: `{settings}`. Otherwise the new load balancer would hold {address} at the same time. If they differ, enter the real ones in both designs, and plan again.',
+          en: 'keepalived must be using the VRRP settings from the running design: `{settings}`. Otherwise the new load balancer and an existing one would both hold {address}. If the settings differ, enter the actual ones in both designs, then create the plan again.',
         },
         { settings, address },
       ),

@@ -68,7 +68,7 @@ export function planAddMaster(draft: PlanDraft, master: ControlPlane, files: Top
         ? [
             stepText(
               {
-                en: 'kube-vip starts on {name} right after the join, so this master can hold the VIP from then on.',
+                en: 'kube-vip starts on {name} as soon as it has joined, so this master can hold the VIP from then on.',
               },
               { name: at.name },
             ),

@@ -28,7 +28,7 @@ it('asks before it turns a host off', () => {
   to.hosts.at(-1)!.failureDomain = to.hosts[0]!.failureDomain;
   const files = planBundle(checkedPlan(threeZoneDesign(), to), { from: 'a', to: 'b' }, 'en');
   expect(files.find(({ path }) => path === 'change.sh')?.content).toMatch(
-    /confirm ask .*\n.*This step turns/,
+    /confirm ask .*\n.*This step shuts down/,
   );
 });
 

@@ -61,14 +61,14 @@ export function planRelocation(draft: PlanDraft, hosts: readonly Host[]): void {
     warnings: [
       message(
         {
-          en: 'This step turns {hosts} off. Any pods there lose their emptyDir data, and volumes that are bound to the old zone stay behind. If you only correct a wrong location in the design, you need no plan.',
+          en: 'This step shuts down {hosts}. Any pods there lose their emptyDir data, and volumes that are bound to the old zone stay behind. If you are only correcting a wrong location in the design, you do not need a plan.',
         },
         { hosts: machines.map(({ name }) => name) },
       ),
     ],
     run: [
       stepText({
-        en: 'The host keeps its name, address and disks, so this is the same host. Move the disks of a virtual machine with it. If you use new hardware instead, give it another name and address in the design. It is then added before this one is removed.',
+        en: 'The host keeps its name, address and disks. If it is a virtual machine, move its disks with it. If you are switching to new hardware instead, give the new host a different name and address in the design. The plan then adds it before removing this one.',
       }),
       ...machines.flatMap((at) => [
         stepCommands(
@@ -81,7 +81,7 @@ export function planRelocation(draft: PlanDraft, hosts: readonly Host[]): void {
           ),
         ),
         byHand(
-          { en: 'When {host} is off, move it, and start it again.' },
+          { en: 'Once {host} has shut down, move it and start it again.' },
           { host: at.name },
           stepCommands(onHost(at, hasRestarted)),
         ),
@@ -92,13 +92,15 @@ export function planRelocation(draft: PlanDraft, hosts: readonly Host[]): void {
       ...(closing?.run ?? []),
     ],
     check: [
-      stepText({ en: 'It is back, and everything on it is healthy. Then move the next host.' }),
+      stepText({
+        en: 'The host is back up, and everything on it is healthy. Only then move the next host.',
+      }),
       stepCommands(onAll(machines, hasRestarted), ...balancersRun),
       ...(member === undefined ? [] : [withEtcdctl(member, etcdHealthWaitLine(draft))]),
       ...(node === undefined ? [] : [stepCommands(waitForNodesReady(node, machines))]),
       ...(closing?.check ?? []),
     ],
-    undo: [stepText({ en: 'Move it back to where it was.' })],
+    undo: [stepText({ en: 'Move the host back to its old location.' })],
   });
 }
 

@@ -49,7 +49,9 @@ export function changePackageSource(draft: PlanDraft, from: Topology): void {
     title: message({ en: 'Change the package source' }),
     hosts: nodes.map(({ host }) => host.id),
     run: [
-      stepText({ en: 'No package changes now. Upgrades use the new source from here on.' }),
+      stepText({
+        en: 'This step does not change any packages. Future upgrades use the new source.',
+      }),
       stepCommands(`${pipeStdinToHosts(nodes, change)} <${nodePackagesPath}`),
     ],
     check: [

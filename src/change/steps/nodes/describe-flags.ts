@@ -6,8 +6,8 @@ import type { PlanItem } from '../../change-plan.ts';
 import { flagsByProgram, type ControlPlaneSettings } from '../../compare/program-settings.ts';
 
 const texts = localizedTexts({
-  gets: 'With the new settings, {program} has {flags}.',
-  drops: 'With the new settings, {program} drops {flags}.',
+  gets: 'With the new settings, {program} runs with {flags}.',
+  drops: 'With the new settings, {program} no longer uses {flags}.',
 });
 
 const flagText = ({ name, value }: ProgramOption): string => `--${name}=${value}`;

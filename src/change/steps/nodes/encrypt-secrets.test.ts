@@ -17,7 +17,7 @@ it('gives every API server the key before one encrypts with it', () => {
   const { titles, steps } = planWithTexts(designWith(), designWith({ encryptSecrets: true }));
   expect(titles.slice(1)).toEqual([
     install,
-    'Make the key for Secrets',
+    'Create the encryption key for Secrets',
     restart,
     'Encrypt all Secrets',
   ]);
@@ -46,7 +46,7 @@ it('keeps Secrets readable when the key moves to another file', () => {
   expect(titles.slice(1)).toEqual([
     'Store Secrets without encryption',
     install,
-    'Make the key for Secrets',
+    'Create the encryption key for Secrets',
     restart,
     'Encrypt all Secrets',
   ]);

@@ -13,9 +13,9 @@ import { describeFlags } from './describe-flags.ts';
 
 const texts = localizedTexts({
   upload:
-    'Then update kubeadm’s configuration, for joining masters and upgrades. Flags that were set manually and are not in the design are lost. `{before}` keeps a copy.',
+    'Then update the kubeadm configuration, which is used for upgrades and when masters join. Any flags that were set manually and are not in the design will be lost. A copy of the old configuration is saved in `{before}`.',
   notNeeded:
-    'A cluster that `setup.sh` did not install keeps its configuration, if that names an API endpoint and has the flags that the design states.',
+    'If the cluster was not installed by `setup.sh`, its configuration is left unchanged, provided that it already has an API endpoint and the flags that the design specifies.',
 });
 
 /** Prints the settings that kubeadm keeps in the cluster. */

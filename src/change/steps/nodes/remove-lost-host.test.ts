@@ -21,7 +21,7 @@ it.each([
   ],
   [
     topology().controlPlanes(3).externalEtcd(3).cloudLoadBalancer().build(),
-    'make these its targets: master-1, master-3.',
+    'set its targets to: master-1, master-3.',
   ],
 ])('removes a lost master from the load balancer outside the hosts', (design, text) => {
   const [step] = planWithTexts(design, design, ['host-m2']).steps('remove-dead-host');

@@ -51,14 +51,17 @@ export function removeLostHost(draft: PlanDraft, host: Host): void {
   }
   draft.add({
     kind: 'remove-dead-host',
-    title: message({ en: 'Remove the leftovers of {name}' }, { name: at?.name ?? host.name }),
+    title: message(
+      { en: 'Remove the lost host {name} from the cluster' },
+      { name: at?.name ?? host.name },
+    ),
     hosts: [host.id],
     after,
     run: [
       members.length === 0
         ? stepText({ en: 'Make sure that the host stays off.' })
         : stepText({
-            en: 'Make sure that the host stays off. As long as its etcd member counts, the quorum is higher than necessary.',
+            en: 'Make sure that the host stays off. Until its etcd member is removed, etcd needs more members for quorum than necessary.',
           }),
       ...lines,
     ],
@@ -71,7 +74,7 @@ export function removeLostHost(draft: PlanDraft, host: Host): void {
     ],
     undo: [
       stepText({
-        en: 'There is no rollback, so finish the plan. The failed host comes back as a new one, with empty disks.',
+        en: 'There is no rollback, so finish the plan. The failed host can only rejoin as a new host, with empty disks.',
       }),
     ],
   });

@@ -49,12 +49,12 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
     after,
     away: [[master.id]],
     question: message(
-      { en: 'This step drains and resets {name}, which can then only return as a new master.' },
+      { en: 'This step drains and resets {name}. After that, it can only rejoin as a new master.' },
       { name: at.name },
     ),
     run: [
       stepText({
-        en: 'Its pods move first, while its API server still runs. Then the API server stops gracefully, so that load balancers remove it before it closes connections.',
+        en: 'The master is drained first, while its API server is still running. Then the API server shuts down gracefully, so that load balancers take it out of rotation before it closes connections.',
       }),
       stepCommands(
         drainAndDelete(through, at),
@@ -82,7 +82,7 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
     ],
     undo: [
       stepText({
-        en: 'Before the node is deleted, `kubectl uncordon` brings it back. After that, it can only join as a new master. Never start its old etcd data again.',
+        en: 'Until the node is deleted, `kubectl uncordon` brings it back. After that, it can only rejoin as a new master. Never start etcd with its old data again.',
       }),
     ],
   });

@@ -8,9 +8,9 @@ import { livingMaster } from '../../cluster-state/living-hosts.ts';
 
 const questions = localizedTexts({
   change:
-    'This step drains {names}, deletes its node and resets the host. The node loses its labels, annotations and taints. Save them first with `kubectl get node {names} -o yaml`, and set them again after the join.',
+    'This step drains {names}, deletes its Node object and resets the host. The node loses its labels, annotations and taints. Save them first with `kubectl get node {names} -o yaml`, and reapply them after it rejoins.',
   removal:
-    'This step drains and resets {names}. Data in emptyDir volumes is lost, and a removed worker can only return as a new node.',
+    'This step drains and resets {names}. Data in emptyDir volumes is lost, and a removed worker can only rejoin as a new node.',
 });
 
 /**
@@ -49,22 +49,22 @@ export function removeWorkers(
       ...(isChange
         ? [
             stepText({
-              en: 'A node cannot change its role. The host leaves the cluster here and joins again in its new role in the next step.',
+              en: 'A node cannot change its role in place. The host leaves the cluster in this step, and rejoins in its new role in the next one.',
             }),
           ]
         : []),
       stepText({
-        en: 'Drain and remove one worker at a time. The commands do not wait until its pods run elsewhere, so check first that the other nodes can take them. Data in emptyDir volumes is lost.',
+        en: 'Drain and remove one worker at a time. The commands do not wait for the evicted pods to start elsewhere, so first check that the other nodes have room for them. Data in emptyDir volumes is lost.',
       }),
       stepCommands(...hosts.map((at) => removeWorker(through, at))),
     ],
     check: [
-      stepText({ en: 'The cluster no longer lists them.' }),
+      stepText({ en: 'The cluster no longer lists these nodes.' }),
       stepCommands(nodesAbsentCheck(through, hosts)),
     ],
     undo: [
       stepText({
-        en: 'Until the node is reset, `kubectl uncordon` brings it back. After that, it can only join as a new one.',
+        en: 'Until the node is reset, `kubectl uncordon` brings it back. After that, it can only rejoin as a new node.',
       }),
     ],
   });

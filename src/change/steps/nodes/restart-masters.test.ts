@@ -14,7 +14,9 @@ it('restarts one master at a time for new flags, and warns about failures', () =
   const [step] = steps('restart-masters');
   expect(step?.run.match(/kubeadm upgrade node phase control-plane/g)).toHaveLength(3);
   expect(step?.check).toContain('--profiling=false');
-  expect(step?.warnings).toEqual([expect.stringContaining('no etcd member may fail')]);
+  expect(step?.warnings).toEqual([
+    expect.stringContaining('etcd cannot tolerate the loss of any member'),
+  ]);
   expect(plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
 });
 

@@ -74,7 +74,7 @@ export function restartMasters(draft: PlanDraft): void {
     run: [
       ...flags,
       stepText({
-        en: 'Restart one master at a time, and wait each time until all are ready again. If a program does not start, kubeadm restores the old manifest automatically.',
+        en: 'Restart one master at a time, and wait each time until all are ready again. If a component fails to start, kubeadm restores the old manifest automatically.',
       }),
       stepCommands(
         ...masters.flatMap((at) => [

@@ -38,7 +38,7 @@ it('warns, then checks, then takes every kubelet back, and only then stops the A
 it.each([
   ['takes etcd from 3.5', stacked(), '1.33.13', '1.34.9'],
   ['several upgrades', stacked(), '1.34.9', '1.36.2'],
-  ['lacks the full version', stacked(), '1.35', '1.36.2'],
+  ['one of the designs does not specify the full', stacked(), '1.35', '1.36.2'],
   ['stacked etcd member', topology().controlPlanes(3).externalEtcd(3), '1.35.2', '1.36.2'],
   ['kube-vip', stacked().kubeVip('10.0.0.100'), '1.35.2', '1.36.2'],
 ])('has no commands, and says: %s', (reason, design, from, to) => {

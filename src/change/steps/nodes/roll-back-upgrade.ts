@@ -48,31 +48,32 @@ import type { PlanDraft } from '../../plan-draft.ts';
 
 const texts = localizedTexts({
   byHand:
-    'By hand, you would restore the snapshot, and put the old packages on all nodes and the old manifests on all masters.',
+    'To roll back manually, restore the snapshot, reinstall the old packages on all nodes, and put the old manifests back on all masters.',
   notStacked:
-    'Quorate has tested rollback commands only for clusters with a stacked etcd member on every master.',
+    'Quorate’s rollback commands are tested only for clusters with a stacked etcd member on every master.',
   kubeVip: 'Quorate has no tested rollback commands for masters that run kube-vip.',
   noVersion:
-    'This rollback has no commands, because a design lacks the full version of Kubernetes.',
+    'There are no rollback commands, because one of the designs does not specify the full Kubernetes version.',
   severalVersions:
     'Quorate has no tested rollback commands for a plan with several upgrades, or for nodes with different versions.',
   etcdUnknown:
-    'This rollback has no commands, because Quorate does not know the etcd versions of this upgrade.',
+    'There are no rollback commands, because Quorate cannot determine which etcd versions this upgrade involves.',
   etcdChanges:
-    'This upgrade takes etcd from {from} to {to}. Quorate has no tested rollback commands for a new minor version of etcd.',
+    'This upgrade takes etcd from {from} to {to}. Quorate has no tested commands for rolling back a minor version upgrade of etcd.',
   typed:
-    '`change.sh --undo` never runs this rollback. Type its commands from `PLAN.md`, all in one shell in the plan’s folder. They include the kubelets, and need every master and upgraded node to respond. Quorate has no tested rollback for a cluster with a lost host, or for a plan that began on a half-finished one. If steps after that of the kubelets have run, first roll those back with `--undo`.',
-  choose: 'Enter the number of the line. If another computer has that file, copy it to `private/`:',
+    '`change.sh --undo` never runs this rollback. Run the commands from `PLAN.md` manually, all in one shell in the plan’s directory. They also roll back the kubelets, and every master and upgraded node must be reachable. Quorate has no tested rollback for a cluster with a lost host, or for a plan that was started while another plan was half finished. If any steps after the kubelet upgrade have run, first roll those back with `--undo`.',
+  choose:
+    'Enter the line number of the snapshot that you want to restore. If that file is on another computer, copy it to `private/`:',
   check:
-    'These commands stop nothing. They check the snapshot, copy it to the masters, and try the restore as a dry run. Then they look for the old packages and manifests. Nodes need apt, and masters need `{restoreScript}` from Install scripts.',
+    'These commands do not stop anything. They check the snapshot, copy it to the masters, and do a dry run of the restore. Then they look for the old packages and manifests. Nodes need apt, and masters need `{restoreScript}` from “Install scripts”.',
   packages:
-    'Install {old} on every upgraded node, because no kubelet may be newer than the API servers. The nodes are not drained, and their containers may restart:',
+    'Install {old} on every upgraded node, because a kubelet must not be newer than the API servers. The nodes are not drained, and their containers may restart:',
   restore:
-    'Restore the snapshot, and start the old control plane. The API does not respond for some minutes. A master that was not upgraded keeps its manifests, and etcd keeps its patch release. If the commands end early, remove the cause and run all of them again:',
+    'Restore the snapshot, and start the old control plane. The API will be down for a few minutes. A master that was not upgraded keeps its manifests, and etcd stays on its current patch release. If the commands stop early, fix the cause and run all of them again:',
   verify:
-    'The API servers and the nodes must have {old} again, and no node may have {release}. The last command marks the snapshots as rolled back, so that a new attempt counts as the first:',
+    'The API servers and the nodes must be back on {old}, with no node left on {release}. The last command marks the snapshots as rolled back, so that the next upgrade attempt is treated as the first:',
   journal:
-    'Then run `sh change.sh --undo STEP` for the kubelets’ step, if it has begun, and for this step, so that the plan’s journal matches the cluster.',
+    'Then run `sh change.sh --undo STEP` for the kubelet upgrade step (if it has started) and then for this step, so that the plan’s journal matches the cluster.',
 });
 
 export const oldManifestsPath = 'tools/old-manifests.sh';

@@ -26,7 +26,9 @@ it('upgrades one minor version at a time, masters before kubelets', () => {
     'kubeadm upgrade node',
     'kubeadm upgrade node',
   ]);
-  expect(first?.warnings).toEqual([expect.stringContaining('no etcd member may fail')]);
+  expect(first?.warnings).toEqual([
+    expect.stringContaining('etcd cannot tolerate the loss of any member'),
+  ]);
   expect(plan.steps[1]?.noReturn).toBe(true);
 });
 
@@ -53,9 +55,9 @@ it.each([
   [
     '1.37.4',
     '1.38.0',
-    'does not know which containerd Kubernetes 1.38.0 needs. Kubernetes 1.37 needs 2.3.0',
+    'has no data on which containerd version Kubernetes 1.38.0 needs. Kubernetes 1.37 needs 2.3.0',
   ],
-  ['1.41.1', '1.42.1', 'does not know which containerd Kubernetes 1.42.1 needs'],
+  ['1.41.1', '1.42.1', 'has no data on which containerd version Kubernetes 1.42.1 needs'],
 ])(
   'says from %s to %s which containerd is needed, before anything is upgraded',
   (from, to, text) => {

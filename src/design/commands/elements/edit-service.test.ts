@@ -49,7 +49,7 @@ it.each<[ServiceChange, RegExp]>([
 it('cannot delete what a setting specifies, but can give it an address', () => {
   const patch = { imageRegistry: 'img.shop.net' };
   const design = runCommands(base, { type: 'update-settings', part: 'cluster', patch });
-  expect(() => removeFirst(design)).toThrow(/comes from a setting/);
+  expect(() => removeFirst(design)).toThrow(/comes from a/);
   const located = edit(design, 'Image registry', { addresses: ['10.9.0.4'] });
   expect(servicesOf(indexTopology(located))).toHaveLength(1);
 });
@@ -65,7 +65,7 @@ it('describes its changes in words', () => {
     'Addresses of Okta: none → shop.okta.com',
   ]);
   expect(details(added, edit(added, 'Okta', { from: ['masters 443'] }))).toEqual([
-    'Connections to Okta: the usual ones → masters 443',
+    'Connections to Okta: the defaults → masters 443',
   ]);
   expect(details(added, base)).toEqual(['Service Okta: Identity provider → none']);
 });

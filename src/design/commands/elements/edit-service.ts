@@ -18,10 +18,11 @@ const texts = localizedTexts({
   remove: 'Delete service {name}',
   noName: 'A service needs a name, such as “registry”.',
   taken: 'Another service is already called “{name}”. Choose a different name.',
-  noHost: 'A service can run only on hosts. Specify hosts, or none for an external service.',
-  link: '“{link}” is not a valid connection. Write the other end, then its ports, as in “nodes 443 udp/53”.',
+  noHost:
+    'A service can run only on hosts. Specify its hosts, or omit them for an external service.',
+  link: '“{link}” is not a valid connection. Enter the other end followed by its ports, such as “nodes 443 udp/53”.',
   fromSetting:
-    '{name} comes from a setting of the cluster, so it cannot be deleted here. Clear that setting instead.',
+    '{name} comes from a cluster setting, so it cannot be deleted here. Clear that setting instead.',
 });
 
 /** What changes about a service. An `undefined` value restores the default. */

@@ -74,8 +74,12 @@ it('keeps stated addresses, skips them and DHCP ranges, and does not follow them
 
 it.each([
   ['10.20.0.0', '', 'not a network'],
-  ['10.20.0.0/24', '10.21.0.1', '10.21.0.1 is not an address of 10.20.0.0/24.'],
-  ['10.20.0.0/24', '10.20.0.252', 'too few free addresses from 10.20.0.252 on. 6 are needed.'],
+  ['10.20.0.0/24', '10.21.0.1', '10.21.0.1 is not in 10.20.0.0/24.'],
+  [
+    '10.20.0.0/24',
+    '10.20.0.252',
+    'does not have enough free addresses starting at 10.20.0.252. 6 are needed.',
+  ],
 ])('refuses %s from “%s”', (network, from, reason) => {
   const { refusal } = tryPlan(() => filledDesign(designWithoutAddresses(), network, from));
   expect(refusal && renderMessage(refusal, 'en')).toContain(reason);

@@ -114,7 +114,7 @@ it('names each setting that stays in the old network once', () => {
   );
   const left = describeSettingsLeftBehind(design, '10.0.0.0/24', '10.7.0.0/24');
   expect(renderMessage(left!, 'en')).toMatch(
-    /0\/24: Image registry, ssh jump host, Host DNS servers\.$/,
+    /0\/24: Image registry, SSH jump host, Host DNS servers\.$/,
   );
   expect(describeSettingsLeftBehind(design, '10.0.0.0/24', '10.0.0.0/22')).toBeUndefined();
 });

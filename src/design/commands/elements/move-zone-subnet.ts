@@ -31,9 +31,9 @@ const texts = localizedTexts({
   which: '{zone} uses {known}. Specify one of these subnets with “from”.',
   overlap:
     '{to} overlaps {other}, which is also in use. Enter a subnet that does not overlap it, or enter {other} to share it.',
-  vip: '{vip} cannot fail over to {hosts}, which {count|is|are} outside its subnet. Move all its holders to one subnet, or use a DNS name as the endpoint.',
+  vip: '{vip} cannot fail over to {hosts}, which {count|is|are} outside its subnet. Move all hosts that share the VIP to one subnet, or use a DNS name as the endpoint.',
   running:
-    'This changes only the design. The hosts of the existing cluster still have their old addresses.',
+    'This changes only the design. The hosts in the existing cluster still have their old addresses.',
   sentences: '{one} {next}',
 });
 

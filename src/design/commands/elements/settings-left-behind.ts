@@ -3,7 +3,7 @@ import { cidrContains, parseCidr } from '../../model/network/ip.ts';
 import { propertyLabels } from '../../model/properties/registry.ts';
 import type { Topology } from '../../model/topology.ts';
 
-const stays = { en: 'These settings still name an address in {cidr}: {settings}.' };
+const stays = { en: 'These settings still refer to an address in {cidr}: {settings}.' };
 
 const addressInText = /\d{1,3}(?:\.\d{1,3}){3}|[\da-f]{1,4}(?::[\da-f]{0,4}){2,7}/gi;
 

@@ -11,7 +11,7 @@ import { commandLabel } from '../labels/describe-command.ts';
 const texts = localizedTexts({
   several: 'Change {count} services',
   bySetting:
-    '{name} runs on this host because a setting has the host’s name or address. Change that setting instead.',
+    '{name} runs on this host because a setting refers to the host’s name or address. Change that setting instead.',
 });
 
 /** Plans one edit of a sequence, on the design after the earlier ones. Throws `EditRefusal`. */

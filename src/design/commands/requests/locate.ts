@@ -11,7 +11,7 @@ import { locationsIn } from '../../model/storage.ts';
 
 const texts = localizedTexts({
   elsewhere:
-    '{name} is in {actual}, not in {wanted}. A location cannot be in both. Give each location its own name, or put the hosts in the same one.',
+    '{name} is in {actual}, not in {wanted}, and a location cannot be in both. Give each location a unique name, or put the hosts in the same location.',
   several: 'Several elements are named “{name}”. Use an ID: {ids}.',
 });
 

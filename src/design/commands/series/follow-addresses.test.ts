@@ -189,7 +189,9 @@ describe('a typed network', () => {
 
   it('is refused if it is too small', () => {
     const { refusal } = tryPlan(() => withNetwork(template(), '10.6.1.0/29'));
-    expect(refusal && renderMessage(refusal, 'en')).toContain('too few free addresses');
+    expect(refusal && renderMessage(refusal, 'en')).toContain(
+      'does not have enough free addresses',
+    );
   });
 });
 

@@ -17,7 +17,7 @@ import {
 import { asciiAddress } from '../../model/network/ascii-address.ts';
 
 const unusedPrefix: Localized = {
-  en: 'The address of this endpoint is stored without a prefix. Remove /{length}.',
+  en: 'This endpoint’s address does not take a prefix length. Remove /{length}.',
 };
 
 /** The number of leading ones in a network mask such as `255.255.252.0`. */

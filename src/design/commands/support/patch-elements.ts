@@ -18,7 +18,7 @@ import { toJsonValue } from './json-value.ts';
 /** This file has the building blocks of edits. None of them changes its arguments. */
 
 const texts = localizedTexts({
-  notPlain: 'A file cannot store this value. Use text, numbers, yes/no, lists or objects.',
+  notPlain: 'This value cannot be stored in a file. Use text, numbers, yes/no, lists or objects.',
   field: '{field}: {problem}',
 });
 

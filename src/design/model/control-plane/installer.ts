@@ -289,7 +289,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
    * A manual installation: the Kubernetes programs run as host services, with their upstream
    * defaults.
    */
-  manual: { name: { en: 'By hand' }, usesKubeadm: false, answersReadyz: true, ports: [] },
+  manual: { name: { en: 'Manual install' }, usesKubeadm: false, answersReadyz: true, ports: [] },
   other: { name: { en: 'Another installer' }, usesKubeadm: false, ports: [] },
 };
 

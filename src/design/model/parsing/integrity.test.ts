@@ -168,7 +168,7 @@ describe('integrity', () => {
   it('says what to do in both languages', () => {
     const [issue] = findIntegrityIssues(document({ components }));
     expect(renderMessage(issue!.message, 'en')).toBe(
-      'It refers to “h”, but there is no such host. Add it, or correct the ID.',
+      'Refers to “h”, but there is no such host. Add it, or correct the ID.',
     );
     expect(renderMessage(issue!.message, 'zh')).toContain('“h”');
   });

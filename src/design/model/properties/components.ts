@@ -20,7 +20,7 @@ export const portProperty = {
 
 export const proxyChoices = {
   haproxy: { label: 'HAProxy', note: { en: 'actively checks masters' } },
-  nginx: { label: 'NGINX', note: { en: 'notices a failed master only when a request fails' } },
+  nginx: { label: 'NGINX', note: { en: 'detects a failed master only when a request fails' } },
 } satisfies Property['choices'];
 
 export const loadBalancer = propertyTable(
@@ -34,12 +34,12 @@ export const loadBalancer = propertyTable(
         ...proxyChoices,
         lvs: {
           label: 'LVS',
-          note: { en: 'keepalived forwards, but the bundle sets up HAProxy' },
+          note: { en: 'keepalived forwards the traffic, but the bundle sets up HAProxy' },
           isFound: true,
         },
         none: {
           label: { en: 'keepalived only' },
-          note: { en: 'does not forward, but the bundle sets up HAProxy' },
+          note: { en: 'no traffic is forwarded, but the bundle sets up HAProxy' },
           isFound: true,
         },
       },
@@ -49,7 +49,7 @@ export const loadBalancer = propertyTable(
       choices: {
         readyz: {
           label: 'HTTPS /readyz',
-          note: { en: 'removes masters that lost etcd' },
+          note: { en: 'removes masters that cannot reach etcd' },
         },
         tcp: {
           label: 'TCP',
@@ -138,7 +138,7 @@ export const loadBalancer = propertyTable(
 
 const version = {
   label: { en: 'Kubernetes version' },
-  help: { en: 'Leave it empty to use the cluster’s version. Fill it in only during an upgrade.' },
+  help: { en: 'Leave blank to use the cluster’s version. Set this only during an upgrade.' },
   control: 'node-version',
   fact: 'stated',
 } satisfies Property;

@@ -144,7 +144,9 @@ it('calls no example wrong', () => {
   expect(
     runDiagnostics(indexTopology(moved)).filter(({ severity }) => severity !== 'info'),
   ).toEqual([]);
-  expect(printedVerdict(moved)).toMatch(/^Survives any one host or zone\. Needs one VLAN/);
+  expect(printedVerdict(moved)).toMatch(
+    /^Survives the loss of any one host or zone\. Needs one VLAN/,
+  );
 });
 
 it('still sees that a VIP cannot move between the example subnets of two zones', () => {

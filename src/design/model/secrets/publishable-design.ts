@@ -14,7 +14,7 @@ export const publishableDesign = memoizeWeak((topology: Topology): Topology =>
 );
 
 const masked = {
-  en: 'The shared design has *** instead of the {count|secret|secrets} at {places}. Your own design is unchanged.',
+  en: 'In the shared design, the {count|secret|secrets} at {places} {count|was|were} replaced with ***. Your own design is unchanged.',
 };
 
 /** Says where a design that is passed on lacks a secret. Empty for a design without secrets. */

@@ -8,7 +8,7 @@ export const badLoadBalancersOneZone: Template = {
     en: 'Three stacked masters in three zones, but both load balancers in the first.',
   },
   teaches: {
-    en: 'Masters and etcd survive the loss of any zone. But if the first zone fails, clients lose the API. Move one load balancer to another zone.',
+    en: 'The masters and etcd survive the loss of any one zone, but if the first zone fails, clients cannot reach the API. Move one load balancer to another zone.',
   },
   good: false,
   build: () =>

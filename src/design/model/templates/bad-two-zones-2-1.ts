@@ -6,7 +6,7 @@ export const badTwoZones: Template = {
   title: { en: 'Common mistake: two zones, 2+1' },
   description: { en: 'Three stacked masters in two zones, with a load balancer in each.' },
   teaches: {
-    en: 'If the zone with two of the three etcd members fails, quorum is lost. No split across two zones survives the loss of either one. Put the third member in a third zone.',
+    en: 'If the zone with two of the three etcd members fails, etcd loses quorum. However you split the members across two zones, losing one of the zones breaks quorum. Put the third member in a third zone.',
   },
   good: false,
   build: () =>

@@ -6,7 +6,7 @@ export const stackedThreeZones: Template = {
   title: { en: 'Three stacked masters in three zones' },
   shortTitle: { en: 'Stacked, three zones' },
   description: {
-    en: 'A master with its etcd member and a worker in each zone, and load balancers with a VIP in two zones.',
+    en: 'Each zone has one worker and one master with stacked etcd. Load balancers in two zones share a VIP.',
   },
   good: true,
   build: () =>

@@ -4,6 +4,6 @@ import { localizedTexts } from '../message.ts';
 export const siteFailoverNames = localizedTexts({
   routing: 'By BGP',
   dns: 'By DNS (GSLB)',
-  subnet: 'By a subnet across the sites',
-  none: 'It cannot move',
+  subnet: 'By a stretched subnet',
+  none: 'Cannot fail over',
 });

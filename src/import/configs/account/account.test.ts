@@ -148,7 +148,7 @@ describe('a table', () => {
 
   it('of pods lists no hosts', async () => {
     const pods = `NAME  READY  STATUS  RESTARTS  AGE  IP  NODE\n${[1, 2, 3].map((n) => `etcd-master${n}  1/1  Running  0  1d  10.0.0.1${n}  master${n}\n`).join('')}`;
-    await expect(importFiles({ 'pods.txt': pods })).rejects.toThrow('No known config file');
+    await expect(importFiles({ 'pods.txt': pods })).rejects.toThrow('No supported config file');
   });
 
   it('has one location for two spellings', async () => {

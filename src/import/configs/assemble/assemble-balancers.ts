@@ -14,14 +14,14 @@ import { lvsNatFaults, proxylessVipSettings } from './without-proxy.ts';
 
 const texts = localizedTexts({
   oneMachine:
-    'Quorate did not find out which host this load balancer runs on, so it gets its own host.',
+    'Quorate could not determine which host this load balancer runs on, so it was given its own host.',
   second: '“{machine}” already has a load balancer ({place}), so this one is skipped.',
   unseen:
-    'Quorate did not find out what forwards to the masters on {machines}. A load balancer that forwards to all of them is assumed. Add its haproxy.cfg or nginx.conf.',
+    'Quorate could not determine how traffic is forwarded from {machines} to the masters, so it assumes a load balancer that forwards to all of them. Add its haproxy.cfg or nginx.conf.',
   noMaster:
     'Quorate did not find a master. Add the haproxy.cfg or nginx.conf from {machines}, an inventory, or the output of “kubectl get nodes -o json”.',
   missing: 'master “{machine}” ({place}) is not a backend of this load balancer.',
-  only: 'the API endpoint {address} leads to this load balancer alone. Unless keepalived moves the address, its host is a single point of failure.',
+  only: 'the API endpoint {address} points only to this load balancer. Unless keepalived can fail the address over to another host, this host is a single point of failure.',
   twice: 'this backend is the same host as the one in {place}.',
 });
 

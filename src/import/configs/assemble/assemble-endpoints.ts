@@ -15,17 +15,17 @@ import { mergedFlags } from './host-flags.ts';
 const texts = localizedTexts({
   endpoint: 'Quorate did not find the API endpoint (controlPlaneEndpoint). {address} is assumed.',
   noEndpoint:
-    'Quorate did not find the API endpoint (controlPlaneEndpoint). Add the VIP, or enter the DNS name of the API in Hosts.',
+    'Quorate did not find the API endpoint (controlPlaneEndpoint). Add the VIP, or enter the API’s DNS name in Hosts.',
   noName:
-    'Quorate did not find the name under which nodes reach their proxy. Enter it in Hosts, as the DNS name of the API.',
+    'Quorate did not find the name that nodes use to reach their local proxy. Enter it in Hosts as the API’s DNS name.',
   certified:
     'the API certificate also includes {names}, but Quorate did not find their addresses. If they are masters, also import an inventory or the load balancer’s config.',
   usual:
-    'Quorate did not find {settings}. Common values are used. Correct them in the cluster settings.',
+    'Quorate did not find {settings}, so it uses common values. Check them in the cluster settings.',
   ofInstaller:
-    'Quorate did not find {settings}. The defaults of {installer} are used. Correct them in the cluster settings.',
+    'Quorate did not find {settings}, so it uses the {installer} defaults. Check them in the cluster settings.',
   unseen:
-    'Quorate did not find out what responds at {address}. The design shows it as a load balancer run by others. Add its haproxy.cfg and keepalived.conf.',
+    'Quorate could not determine what responds at {address}. The design shows it as a load balancer that someone else runs. Add its haproxy.cfg and keepalived.conf.',
 });
 
 /** An API endpoint that is neither a VIP nor a load balancer of the design. */

@@ -42,13 +42,15 @@ it('reports that settings alone describe no hosts', async () => {
   expect(hosts).toEqual([]);
   expect(cluster.kubernetesVersion).toBe('1.34.1');
   expect(notes).toContainEqual(
-    expect.stringMatching(/^Quorate did not find out what runs on a host/),
+    expect.stringMatching(/^Quorate could not determine what runs on any host/),
   );
 });
 
 it('refuses a hosts file alone if its names do not say what runs on a host', async () => {
   const hosts = '127.0.0.1 localhost\n10.0.0.11 node-1\n10.0.0.21 tiger\n';
-  await expect(designOf(hosts)).rejects.toThrow('not what runs on them. Also import an inventory');
+  await expect(designOf(hosts)).rejects.toThrow(
+    'not what runs on the hosts. Also import an inventory',
+  );
 });
 
 it('names masters that are only in the certificate', async () => {

@@ -77,7 +77,9 @@ describe('combining several files into one design', () => {
     expect(design.rules).toEqual(
       expect.arrayContaining(['lb/weight-too-small', 'lb/timeout-short']),
     );
-    expect(design.notes).toContainEqual(expect.stringContaining('A stacked member on each master'));
+    expect(design.notes).toContainEqual(
+      expect.stringContaining(', so it assumes a stacked member on each master'),
+    );
     const evidence = design.elements.map((each) => renderMessage(each.evidence, 'en'));
     expect(evidence).toContain('haproxy.cfg:4');
   });
@@ -161,7 +163,7 @@ describe('reporting contradictions with both locations', () => {
     [
       'a proxy that forwards to its own VIP',
       { 'a.cfg': haproxyConfig(['10.0.0.100']), 'k.conf': keepalivedConfig(100) },
-      /^a\.cfg:4: this backend is the VIP that keepalived moves \(k\.conf:5\)/,
+      /^a\.cfg:4: this backend is the keepalived VIP \(k\.conf:5\)/,
     ],
     [
       'two router ids for one address',
@@ -169,7 +171,7 @@ describe('reporting contradictions with both locations', () => {
         'a.conf': keepalivedConfig(101),
         'b.conf': keepalivedConfig(100).replace('virtual_router_id 7', 'virtual_router_id 8'),
       },
-      /^a\.conf:5, b\.conf:5: the hosts differ in virtual_router_id/,
+      /^a\.conf:5, b\.conf:5: the hosts have different values for virtual_router_id/,
     ],
     [
       'a check of a port that nothing listens on',
@@ -177,7 +179,7 @@ describe('reporting contradictions with both locations', () => {
         'a.cfg': haproxyConfig(three),
         'k.conf': keepalivedConfig(100).replace('pidof haproxy', 'nc -z 127.0.0.1 7443'),
       },
-      /^k\.conf:5: the health check uses port 7443, where no load balancer listens/,
+      /^k\.conf:5: the health check uses port 7443, but no load balancer listens/,
     ],
   ])('%s', async (_, files, said) => {
     expect((await designOf(files)).notes).toContainEqual(expect.stringMatching(said));

@@ -12,8 +12,8 @@ export const differs: Localized = {
 };
 
 const texts = localizedTexts({
-  setting: 'Which {setting} does the cluster have?',
-  port: 'On which port does the load balancer listen?',
+  setting: 'Which {setting} does the cluster use?',
+  port: 'Which port does the load balancer listen on?',
 });
 
 /** Settings that must be equal in all files, with their names in config files. */

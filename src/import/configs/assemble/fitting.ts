@@ -9,7 +9,7 @@ import {
 import { withLeftOut } from '../../left-out.ts';
 
 const leftOut: Localized = {
-  en: '{setting} is {value} in these files, which a design cannot store. It is skipped.',
+  en: '{setting} is {value} in these files. A design cannot store this value, so it was skipped.',
 };
 
 type Path = readonly PropertyKey[];

@@ -6,7 +6,7 @@ import type { ConfigNote, HostReference, FileLine } from '../facts.ts';
 const texts = localizedTexts({
   twoAddresses: '“{name}” is {address} here, but {known} in {place}.',
   otherName:
-    '{address} is named “{name}” here, but in {place} that is another host. The address is used.',
+    '{address} is named “{name}” here, but in {place} that name belongs to a different host. Quorate identifies the host by its address.',
 });
 
 /** One host, combined from all files. */

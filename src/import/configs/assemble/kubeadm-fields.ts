@@ -25,7 +25,7 @@ import type { FileLine } from '../facts.ts';
 
 const texts = localizedTexts({
   ownFolders:
-    'not all etcd members have the data folder {dataDir}, so the design does not keep it.',
+    'not all etcd members use the data directory {dataDir}, so the design does not keep this setting.',
   kept: 'The design has no properties for these kubeadm settings: {fields}. They are kept and exported unchanged.',
 });
 

@@ -7,8 +7,7 @@ import { Evidence } from './evidence.ts';
 import { formatFileLine } from './known-hosts.ts';
 
 const texts = localizedTexts({
-  itself:
-    'this backend is the VIP that keepalived moves ({place}), so the load balancer forwards to itself.',
+  itself: 'this backend is the keepalived VIP ({place}), so the load balancer forwards to itself.',
 });
 
 /**

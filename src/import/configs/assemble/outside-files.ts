@@ -13,7 +13,7 @@ import type { Evidence } from './evidence.ts';
 // Handles values that the files do not state, and for which a default would give a false verdict.
 
 const ownBind: Localized = {
-  en: 'each master has its own bind-address. The exported files for kubeadm lack it, so their API servers listen on all addresses.',
+  en: 'each master has its own bind-address. The exported kubeadm files omit it, so with those files the API servers listen on all addresses.',
 };
 
 interface Settled {

@@ -80,7 +80,7 @@ describe('the flags of one host', () => {
     expect(errorsOf(own.topology)).not.toContain('"listener"');
     expect(errorsOf(forKubeadm)).toContain('"listener"');
     const all = await importWithVerdict(files(() => ''));
-    expect(all.verdict).toContain('two programs on one host use port 6443');
+    expect(all.verdict).toContain('two processes on one host use port 6443');
   });
 });
 
@@ -189,7 +189,7 @@ describe('LVS', () => {
     expect(software).toEqual(['lvs', 'lvs', 'lvs']);
     expect(alarms).toEqual([]);
     expect(verdict).toBe(
-      'Survives any one host, if the unknown settings of m1, m2, m3 are correct',
+      'Survives the loss of any one host, if the unknown settings of m1, m2, m3 are correct',
     );
   });
 
@@ -202,7 +202,7 @@ describe('LVS', () => {
   it('is replaced in the bundle, which says so', async () => {
     const { index, chosen } = completeDesign((await importWithVerdict(lvs('NAT'))).topology);
     expect(chosen.map((each) => renderMessage(each, 'en'))).toContain(
-      'keepalived runs without a proxy on m1, m2, m3. The files add HAProxy there, on port 8443.',
+      'keepalived runs without a proxy on m1, m2, m3. These files add HAProxy there, on port 8443.',
     );
     expect(judge(index).state).toBe('survives');
   });
@@ -227,7 +227,7 @@ describe('keepalived alone on the masters', () => {
 
   it('survives with a check of /readyz', async () => {
     const { alarms, verdict } = await direct(checked('curl -fk https://127.0.0.1:6443/readyz'));
-    expect([alarms, verdict]).toEqual([[], 'Survives any one host']);
+    expect([alarms, verdict]).toEqual([[], 'Survives the loss of any one host']);
   });
 
   it('misses a lost etcd member with a check of the process', async () => {
@@ -274,8 +274,11 @@ describe('a load balancer in Terraform', () => {
   it.each([
     [['a'], /^Fails if master-1 is lost/],
     [['d'], /^No request reaches/],
-    [['a', 'b', 'c', 'd'], /^Survives any one host or zone, if etcd runs on the masters$/],
-    [[], /^Survives .* “api” runs in the zones of all masters$/],
+    [
+      ['a', 'b', 'c', 'd'],
+      /^Survives the loss of any one host or zone, if etcd runs on the masters$/,
+    ],
+    [[], /^Survives .* “api” runs in every zone that has a master$/],
   ])('is in the zones %j', async (balancerZones, verdict) => {
     const files = { 'cluster.json': shownState(...awsResources({ balancerZones })) };
     expect((await importWithVerdict(files)).verdict).toMatch(verdict);

@@ -21,9 +21,9 @@ import { talosReader } from './talos.ts';
 
 const texts = localizedTexts({
   lvscare: 'sealos runs LVScare on each worker. The design shows it as HAProxy on each node.',
-  k0s: 'Quorate does not read k0s.yaml, because it does not list the hosts. Import k0sctl.yaml, or a table of the hosts.',
+  k0s: 'Quorate does not read k0s.yaml, because it does not list the hosts. Import k0sctl.yaml or a host list.',
   nothing:
-    'This file of {tool} contains no hosts. Import the file that was used to create the cluster.',
+    'This {tool} file contains no hosts. Import the file that was used to create the cluster.',
 });
 
 type Roles = HostFact['roles'];

@@ -31,7 +31,7 @@ describe('RKE2', () => {
   it('does not depend on the server at which the others registered', async () => {
     const design = await importFiles(rke2ServerFiles('10.0.0.11'));
     expect(endpointKindsIn(design)).toEqual(['node-proxy']);
-    expect(verdictOf(design)).toMatch(/^Survives any one host/);
+    expect(verdictOf(design)).toMatch(/^Survives the loss of any one host/);
     expect(design.unknown).not.toContain('endpoint');
   });
 
@@ -79,7 +79,7 @@ ${[1, 2, 3].map((n) => `    - {role: controller, ssh: {address: 10.0.0.1${n}}}`)
     const design = await k0s(`{network: {nodeLocalLoadBalancing: {enabled: true},
       controlPlaneLoadBalancing: {enabled: true, keepalived: {vrrpInstances: [{virtualIPs: [10.0.0.100/24]}]}}}}`);
     expect(endpointKindsIn(design)).toEqual(['kube-vip', 'node-proxy']);
-    expect(verdictOf(design)).toMatch(/^Survives any one host/);
+    expect(verdictOf(design)).toMatch(/^Survives the loss of any one host/);
   });
 
   it('has only the etcd that it names', async () => {

@@ -21,7 +21,7 @@ import { builtInProxyFact } from './built-in-proxy.ts';
 import { keysOfDocument } from './stated-keys.ts';
 
 const texts = localizedTexts({
-  vip: 'k0s moves the VIP {address} between the masters with its own keepalived. The design shows it as a VIP on the masters.',
+  vip: 'k0s uses its built-in keepalived to fail the VIP {address} over between the masters. The design shows it as a VIP on the masters.',
 });
 
 /**

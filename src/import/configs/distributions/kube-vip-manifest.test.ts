@@ -12,10 +12,10 @@ import { fullVerdictText } from '../../../verdict/statement/statement.ts';
 import { judge } from '../../../verdict/judge/judge.ts';
 
 it.each([
-  ['127.0.0.1', /^Survives any one host/],
+  ['127.0.0.1', /^Survives the loss of any one host/],
   [
     '10.43.0.1',
-    /^Not confirmed: 1 point.* Fails if kube-apiserver on .* Survives any one host that fails completely/,
+    /^Not confirmed: 1 item from.* Fails if kube-apiserver on .* Survives the complete failure of any one host/,
   ],
 ])('judges an imported RKE2 whose kube-vip uses the API at %s', async (server, verdict) => {
   const files = buildBundle(distributionDesign({ installer: 'rke2' }), { language: 'en' })
@@ -26,10 +26,10 @@ it.each([
 });
 
 it.each([
-  ['k3s', true, /^Survives any one host/],
+  ['k3s', true, /^Survives the loss of any one host/],
   ['k3s', false, /^Fails if .* stops/],
   ['rke2', false, /^Fails if .* stops/],
-  ['kubeadm', true, /^Survives any one host/],
+  ['kubeadm', true, /^Survives the loss of any one host/],
   ['kubeadm', false, /^Fails if .* stops/],
 ] as const)(
   'judges %s with a DaemonSet that names its API server: %s',

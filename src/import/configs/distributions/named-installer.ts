@@ -12,7 +12,7 @@ import { formatFileLine, type KnownHost } from '../assemble/known-hosts.ts';
 import type { ProxyFact } from '../facts.ts';
 
 const texts = localizedTexts({
-  differs: 'this file is of {other}, but {place} of {installer}. The design uses {installer}.',
+  differs: 'this file is for {other}, but {place} is for {installer}. The design uses {installer}.',
 });
 
 /**

@@ -27,7 +27,7 @@ import { fromJsonPatch } from './json-patch.ts';
 import { keysOfDocument } from './stated-keys.ts';
 
 const nothing: Localized = {
-  en: 'This part of a Talos configuration names no host. Import the whole configuration of each host.',
+  en: 'This part of a Talos configuration does not identify a host. Import each host’s full configuration.',
 };
 
 /** The machine configuration of a Talos host, or a patch with its name and addresses. */

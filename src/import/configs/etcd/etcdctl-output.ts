@@ -6,9 +6,8 @@ import { FileNotes } from '../text/notes.ts';
 import { hostOfUrl } from './etcd-options.ts';
 
 const texts = localizedTexts({
-  onlyItself:
-    'This output only has the member of its own host. Use the output of “etcdctl member list”.',
-  one: 'This output has only one member. If the cluster has more, use the output of “etcdctl member list”.',
+  onlyItself: 'This output shows only the local member. Use the output of “etcdctl member list”.',
+  one: 'This output shows only one member. If the cluster has more, use the output of “etcdctl member list”.',
 });
 
 const url = /^https?:\/\/\S+$/;

@@ -6,7 +6,7 @@ import type { KubeadmContext } from './kubeadm-context.ts';
 import type { ConfigValue } from '../text/yaml-file.ts';
 
 const texts = localizedTexts({
-  masters: 'the masters {names} are taken from the names in the certificates.',
+  masters: 'the masters {names} were inferred from the names in the certificates.',
 });
 
 /**

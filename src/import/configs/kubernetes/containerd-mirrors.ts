@@ -4,10 +4,10 @@ import type { FileNotes } from '../text/notes.ts';
 
 const texts = localizedTexts({
   noRegistry:
-    'The registry of these mirrors is unknown, so they were skipped. Import the file with its folder, such as certs.d/docker.io/hosts.toml.',
+    'Quorate could not determine which registry these mirrors are for, so they were skipped. Import the file with its directory, such as certs.d/docker.io/hosts.toml.',
   invalid: 'This mirror has no valid registry or URL and was skipped.',
   access:
-    'A design has no certificates, passwords or exceptions from TLS for registries. Set them on the hosts again after an installation.',
+    'A design does not store registry certificates, passwords or TLS exceptions. Set them on the hosts again after you install.',
 });
 
 /** Matches the TOML header of a mirror in `hosts.toml`, or its deprecated form in `config.toml`. */

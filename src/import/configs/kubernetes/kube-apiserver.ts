@@ -13,7 +13,7 @@ import { unrenderedTemplateError } from '../text/template.ts';
 import { readYamlFile } from '../text/yaml-file.ts';
 
 const texts = localizedTexts({
-  nothing: 'No container of this pod starts kube-apiserver.',
+  nothing: 'No container in this pod runs kube-apiserver.',
 });
 
 const unit = /^ExecStart=\S*kube-apiserver\b/m;

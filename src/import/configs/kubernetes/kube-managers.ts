@@ -13,7 +13,7 @@ import { readYamlFile } from '../text/yaml-file.ts';
 import type { ExtraVolume } from '../../../design/site/extra-volumes.ts';
 
 const texts = localizedTexts({
-  nothing: 'No container of this pod starts kube-controller-manager or kube-scheduler.',
+  nothing: 'No container in this pod runs kube-controller-manager or kube-scheduler.',
 });
 
 const managers = /\bkube-(?:controller-manager|scheduler)\b/;

@@ -11,8 +11,8 @@ import type { ConfigValue } from '../text/yaml-file.ts';
 
 const texts = localizedTexts({
   noHost:
-    'this document does not name its host, so {fields} was not imported. Put the file in a folder with the host’s name.',
-  example: 'the address 1.2.3.4 is the example from kubeadm. Enter the host’s real address.',
+    'this document does not specify its host, so {fields} was not imported. Put the file in a directory named after the host.',
+  example: 'the address 1.2.3.4 is kubeadm’s placeholder. Enter the host’s real address.',
 });
 
 /** The placeholder address in the output of `kubeadm config print init-defaults`. */

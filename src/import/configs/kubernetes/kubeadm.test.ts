@@ -76,7 +76,9 @@ describe('kubeadm', () => {
       init.replace('taints: []', 'taints: null').replaceAll('10.0.0.11', '1.2.3.4'),
     );
     expect(of('machine')).toMatchObject([{ roles: ['control-plane'] }]);
-    expect(notes).toContainEqual(expect.stringMatching(/^7 the address 1.2.3.4 is the example/));
+    expect(notes).toContainEqual(
+      expect.stringMatching(/^7 the address 1.2.3.4 is kubeadm’s placeholder/),
+    );
   });
 
   it('distinguishes joining masters from workers', () => {

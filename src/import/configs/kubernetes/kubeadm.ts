@@ -12,11 +12,13 @@ import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-fi
 
 const texts = localizedTexts({
   oldApi: 'current kubeadm versions no longer read {api}. Its settings were imported anyway.',
-  list: '{api} needs {key} as a list of names and values. kubeadm rejects the mapping used here.',
-  mapping: '{api} needs {key} as a mapping of names to values. kubeadm rejects the list used here.',
-  mixed: 'the file mixes {versions}. Use one version, so that a newer kubeadm reads all documents.',
+  list: '{api} requires {key} to be a list of names and values. kubeadm rejects the mapping used here.',
+  mapping:
+    '{api} requires {key} to be a mapping of names to values. kubeadm rejects the list used here.',
+  mixed:
+    'the file mixes {versions}. Use one version, so that a newer kubeadm can read all the documents.',
   timeout:
-    'v1beta4 has no timeoutForControlPlane. Use timeouts.controlPlaneComponentHealthCheck in InitConfiguration.',
+    'v1beta4 does not support timeoutForControlPlane. Use timeouts.controlPlaneComponentHealthCheck in InitConfiguration.',
   nothing:
     'This file contains no kubeadm InitConfiguration, ClusterConfiguration or JoinConfiguration.',
 });

@@ -6,11 +6,11 @@ import type { FileNotes } from '../text/notes.ts';
 import { readKubernetesVersion, oldestRelease } from './kubernetes-values.ts';
 
 const texts = localizedTexts({
-  less: 'This table lacks facts such as zones and sizes of hosts. “kubectl get nodes -o json” has them.',
+  less: 'This table does not include details such as zones and host sizes. The output of “kubectl get nodes -o json” does.',
   noSizes:
-    'This table lacks facts such as the sizes of hosts. “kubectl get nodes -o json” has them.',
+    'This table does not include details such as host sizes. The output of “kubectl get nodes -o json” does.',
   noMasters:
-    'none of these nodes is a master. Managed clusters do not list them. Draw them, or choose a cloud load balancer as the endpoint.',
+    'none of these nodes is a master. Managed clusters do not list their masters. Add the masters to the design, or choose a cloud load balancer as the endpoint.',
 });
 
 /** The first line of the output of `kubectl get nodes`, also with `-o wide`, `-L` and a context. */

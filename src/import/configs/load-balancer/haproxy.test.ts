@@ -105,7 +105,7 @@ it('reports a proxy without a kube-apiserver behind it', () => {
 
 it('reports a file that HAProxy refuses for its missing final line break', () => {
   expect(readProxy('listen kube\n bind :6443\n server a 10.0.0.1:6443 check').notes).toEqual([
-    '3 The last line has no line break. HAProxy 2.3 and later reject the file.',
+    '3 The last line does not end with a newline, so HAProxy 2.3 and later reject the file.',
   ]);
 });
 
@@ -166,6 +166,6 @@ it.each([
 ])('doubts an expectation unless a ready master meets it (%s)', (doubts, rules) => {
   for (const rule of rules) {
     const { notes } = readProxy(`${usual}    http-check expect ${rule}\n`);
-    expect([rule, notes.join().includes('may not meet')]).toEqual([rule, doubts]);
+    expect([rule, notes.join().includes('may not match')]).toEqual([rule, doubts]);
   }
 });

@@ -20,14 +20,14 @@ import { isExpandedByShell, extractConfigHeredocs } from '../text/shell-text.ts'
 import { unrenderedTemplateError } from '../text/template.ts';
 
 const texts = localizedTexts({
-  nothing: 'This NGINX has no kube-apiserver as a backend, so it is not part of a control plane.',
+  nothing: 'This NGINX config has no kube-apiserver backend, so it is not part of a control plane.',
   elsewhere:
-    'This file has no kube-apiserver as a backend, but it includes {files}. Import those files too.',
+    'This file has no kube-apiserver backend, but it includes {files}. Import those files too.',
   more: 'this server also forwards to kube-apiservers. The design shows only the first one in the file.',
   morePorts: 'the same server also listens on port {ports}, which the design does not show.',
-  methods: 'upstream “{name}” has {methods}. Only the last one applies.',
+  methods: 'upstream “{name}” sets {methods}. Only the last one applies.',
   emptied:
-    'the shell replaces {variable} with nothing when it writes this file. Put the word after << in quotes.',
+    'the shell expands {variable} to an empty string when it writes this file. Quote the heredoc delimiter after <<.',
   down: 'server {name} is marked as down and was skipped.',
 });
 

@@ -14,7 +14,7 @@ import {
 } from './statements.ts';
 
 const texts = localizedTexts({
-  algorithm: 'keepalived has no lb_algo “{name}” and ignores it.',
+  algorithm: 'keepalived does not support lb_algo “{name}” and ignores it.',
   lvs: 'keepalived itself balances the connections here (LVS). Quorate did not find the routes and ARP settings that LVS needs on the masters.',
 });
 

@@ -2,7 +2,7 @@ import type { Localized } from '../../../design/model/message.ts';
 import type { FileNotes } from './notes.ts';
 
 const said: Localized = {
-  en: 'from here on, the file has no-break spaces, as in text copied from a web page. Quorate reads them as spaces, but the program does not.',
+  en: 'from here on, the file contains non-breaking spaces, which often come from text copied from a web page. Quorate treats them as normal spaces, but the software that uses this file does not.',
 };
 
 /** Replaces no-break spaces by spaces, and adds a note if they are outside comments. */

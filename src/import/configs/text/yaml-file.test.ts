@@ -36,7 +36,9 @@ it('uses the later one of two equal keys and reports it', () => {
 it('treats no-break spaces as spaces and reports them', () => {
   const { documents, notes } = readYaml('# a\u00A0comment\na:\n\u00A0 b:\u00A0 1\n');
   expect(documents[0]?.at('a', 'b')?.text()).toBe('1');
-  expect(notes).toEqual([expect.stringMatching(/^3 from here on, the file has no-break spaces/)]);
+  expect(notes).toEqual([
+    expect.stringMatching(/^3 from here on, the file contains non-breaking spaces/),
+  ]);
 });
 
 it('reports the line of a tab and of a syntax error', () => {

@@ -24,10 +24,10 @@ import { unrenderedTemplateError } from './template.ts';
 
 const texts = localizedTexts({
   syntax:
-    'Invalid YAML: wrong indentation, quotes or brackets, here or above. The program rejects this file too.',
-  tab: 'YAML does not allow tabs for indentation. Use spaces. The program rejects this file too.',
+    'Invalid YAML: wrong indentation, quotes or brackets, on this line or above. The software that uses this file rejects it too.',
+  tab: 'YAML does not allow tabs for indentation. Use spaces. The software that uses this file rejects it too.',
   tooLarge: 'This YAML has more than 2 million characters. Use JSON instead (-o json).',
-  tooDeep: 'This file has more than 100 nested levels and was not read.',
+  tooDeep: 'This file is nested more than 100 levels deep and was not read.',
   duplicate: 'duplicate key “{key}”. This value is used.',
 });
 

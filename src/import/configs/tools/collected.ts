@@ -5,11 +5,12 @@ import type { ConfigReader, Fact, GivenConfig, HostReference, StateFact } from '
 import { leftOutNote } from '../text/notes.ts';
 
 const texts = localizedTexts({
-  unreached: 'collect.sh did not reach {host}, so the files of this host are missing.',
-  unread: 'collect.sh did not copy {about} from {host}. The file has a key, or is not readable.',
+  unreached: 'collect.sh could not reach {host}, so that host’s files are missing.',
+  unread:
+    'collect.sh did not copy {about} from {host}. The file contains a key, or is not readable.',
   unfound: '{about} runs on {host}, but collect.sh did not find its config.',
   switches: 'collect.sh did not copy the notify script {about} from {host}.',
-  unanswered: 'collect.sh got no answer to “{about}” on {host}.',
+  unanswered: 'collect.sh got no response to “{about}” on {host}.',
 });
 
 const questions = new Map([

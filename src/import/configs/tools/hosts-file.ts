@@ -12,7 +12,7 @@ import { hasHeredoc } from '../text/shell-text.ts';
 import type { ConfigReader, HostFact } from '../facts.ts';
 import { tableOfHostFacts, listWithOpenColumns } from './table-columns.ts';
 
-const nothing: Localized = { en: 'This hosts file contains only its own host.' };
+const nothing: Localized = { en: 'This hosts file lists only the local host.' };
 
 /** Reads `/etc/hosts`, which has the addresses for names in other files. */
 export const hostsFileReader: ConfigReader = {

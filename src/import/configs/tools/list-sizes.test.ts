@@ -41,7 +41,8 @@ test('a paste and an import name the same unclear sizes', () => {
   for (const notes of [pasted, imported])
     expect(
       notes.flatMap(
-        (each) => /“(.*)” is not one clear size/.exec(renderMessage(each, 'en'))?.[1] ?? [],
+        (each) =>
+          /“(.*)” could not be read as a single size/.exec(renderMessage(each, 'en'))?.[1] ?? [],
       ),
     ).toEqual(['Memory: 1024', 'CPU: 2x8', 'Memory: 8–16 GB']);
 });

@@ -10,7 +10,7 @@ import { hasPlaceholder } from '../text/placeholder.ts';
 
 const texts = localizedTexts({
   logins:
-    'The hosts have different logins for ssh. A design has one for all hosts. Enter the user in Hosts, and the port and jump host in Settings.',
+    'The hosts have different SSH logins, but a design uses one login for all hosts. Enter the user in Hosts, and the port and jump host in Settings.',
 });
 
 /** How an installer logs in to a host, as far as its file says so. */

@@ -3,34 +3,36 @@ import { localizedTexts } from '../../../design/model/message.ts';
 /** The import notes for a diagram: assumptions, missing values and unrecognised parts. */
 export const noteTexts = localizedTexts({
   pathNotRead:
-    'Only the hosts and their locations were read, not the request path. Check the API endpoint, the links and the load balancers’ software, or import the view “Cluster”.',
+    'Only the hosts and their locations were read, not the request path. Check the API endpoint, the links and the load balancer software, or import the “Cluster” view.',
   vipAddress: 'The diagram has no address for VIP {name}. Enter it.',
   vipAssumed: 'The diagram has no VIP for {members}. {name} is assumed.',
   kubeVipAssumed: 'VIP {name} points directly to masters, so kube-vip is assumed.',
   priorities: 'VRRP priorities follow the order in the diagram, with standby last: {priorities}.',
-  eitherSoftware: 'The label of {names} allows HAProxy or NGINX. HAProxy is assumed.',
-  noSoftware: 'The diagram does not name the software of {names}. HAProxy is assumed.',
+  eitherSoftware: 'The label of {names} could mean either HAProxy or NGINX. HAProxy is assumed.',
+  noSoftware: 'The diagram does not show which software runs on {names}. HAProxy is assumed.',
   portOnMaster:
     'Port 8443 is assumed for {names}, because the API server on the same host uses port 6443.',
-  chooser: 'The diagram does not show how clients choose between {names}. No endpoint is assumed.',
+  chooser:
+    'The diagram does not show how clients choose between {names}, so no endpoint was added.',
   noForwarding: 'The diagram has no line from {names} to a master.',
   storesAssumed:
     'The diagram has no line from {names} to etcd. {cluster} is assumed, because it is the only cluster.',
-  noEtcd: 'The diagram has no etcd for {names}. None is assumed.',
+  noEtcd: 'The diagram does not show etcd for {names}, so none was added.',
   renamed:
-    'These host names were changed to follow RFC 1123 (lower-case letters, digits, hyphens): {names}.',
+    'These hostnames were changed to follow RFC 1123 (lower-case letters, digits, hyphens): {names}.',
   numbered: 'Components with the same label were named after their location or numbered: {names}.',
   addresses: 'The diagram has no addresses for these hosts: {names}.',
-  domains: 'The diagram has no regions, zones or racks. None are assumed.',
+  domains: 'The diagram does not show any regions, zones or racks, so none were added.',
   defaults:
-    'Settings that a diagram does not show have their defaults: Kubernetes {version}, pods {pods}, services {services}, API server port 6443.',
+    'Settings that a diagram does not show use their defaults: Kubernetes {version}, pod network {pods}, service network {services}, API server port 6443.',
   noApiName: 'The diagram has no DNS name for the API.',
   plural: 'The label of {names} is plural but has no number. One of each was added.',
-  leftOut: 'Not part of a control plane, and saved as notes with their lines: {names}.',
+  leftOut:
+    'These shapes are not part of a control plane, so they and their connections were saved as notes: {names}.',
   notExpanded:
     'The numbers in these labels would make the design too large. One of each was added: {names}.',
-  unreadLines: 'These lines have no meaning in a topology and were skipped: {lines}.',
-  lineLabels: 'These line labels were not used: {labels}.',
+  unreadLines: 'These connections have no meaning in a design and were skipped: {lines}.',
+  lineLabels: 'These connection labels were not used: {labels}.',
 });
 
 const mostListed = 12;

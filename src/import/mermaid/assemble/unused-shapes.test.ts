@@ -38,7 +38,7 @@ describe('a shape that the import did not use', () => {
     const question = questionOf(index, judge(index).facts[0]!)!;
     expect(judge(index).colour).toBe('amber');
     expect([question.text, ...question.answers.map(({ label }) => label)].map(inEnglish)).toEqual([
-      'The diagram links cp-1 and cp-2 to “Old Tower”. What is that?',
+      'The diagram connects cp-1 and cp-2 to “Old Tower”. What is it?',
       'Something else',
       'A zone',
       'A hypervisor',

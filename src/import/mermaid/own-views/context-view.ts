@@ -3,7 +3,7 @@ import { contextShapeId } from '../../../picture/mermaid/context.ts';
 import type { Flowchart } from '../../flowchart.ts';
 
 export const contextHasNoHosts: Localized = {
-  en: 'This is the view “Context”, which draws the cluster as one box and has no hosts to import. Import the view “Cluster”, or a text that includes the design.',
+  en: 'This is the “Context” view, which draws the cluster as one box and has no hosts to import. Import the “Cluster” view, or Mermaid text with the design embedded.',
 };
 
 /** Whether it is the view `context`, whose `Ingress` or `DNS` must not be read as a role. */

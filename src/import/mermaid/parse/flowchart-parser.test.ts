@@ -110,7 +110,7 @@ describe('parseFlowchart', () => {
 
   it.each([
     ['flowchart LR\n\n%% comment\n  a --> b\n  c[x --> d\n', 5, 'Mermaid syntax error here'],
-    ['---\ntitle: x\n---\nflowchart LR\n  a --> b\n  subgraph s\n', 6, 'lacks its line “end”'],
+    ['---\ntitle: x\n---\nflowchart LR\n  a --> b\n  subgraph s\n', 6, 'is missing its “end”'],
     ['flowchart LR\n a -->\n', 2, 'Mermaid syntax error here'],
   ])('reports the line of the error in %j', async (text, line, reason) => {
     const [at, column, message] = await parseErrorOf(text);
@@ -122,7 +122,7 @@ describe('parseFlowchart', () => {
   it.each([
     ['', 'no diagram'],
     ['%% nothing', 'no diagram'],
-    ['hello world', 'must start with a word'],
+    ['hello world', 'A Mermaid diagram starts with a line'],
     ['sequenceDiagram\n A->>B: x', 'a sequence diagram. Only Mermaid flowcharts'],
     ['flowchart LR\n a@{shape: nope}', 'No such shape'],
     ['x'.repeat(flowchartLimits.characters + 1), '200001 characters'],

@@ -7,11 +7,11 @@ import type { OpenDialog } from '../../store/open-dialog.ts';
 
 export const reasons = localizedTexts({
   simulating: 'Exit the simulation to edit the design.',
-  comparing: 'Close the changes (Escape) to edit the design.',
+  comparing: 'Close the Changes view (Escape) to edit the design.',
   nothingSelected: 'Select something on the canvas first.',
   emptyDesign: 'The design is empty. Open a template or drag something from the palette.',
   nothingToUndo: 'Nothing to undo.',
-  otherDatastore: 'Quorate can simulate only clusters with etcd.',
+  otherDatastore: 'Quorate can only simulate clusters that use etcd.',
   noComponents: 'The design has no load balancer, master, etcd member or worker yet.',
 });
 

@@ -4,7 +4,7 @@ import { pastedTopLevelIds } from '../../../design/commands/parts/plan-paste.ts'
 import { message } from '../../../design/model/message.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
 
-const unfit = { en: 'This change does not fit the design.' };
+const unfit = { en: 'This change cannot be applied to the design.' };
 
 /**
  * Applies the layer change `id`, such as `more-masters`, to the selection or else to the first

@@ -9,10 +9,10 @@ import { needsEditing, actionCondition } from './action-helpers.ts';
 
 const texts = {
   tidy: { en: 'Tidy up' },
-  tidyAlready: { en: 'Every card is in its slot.' },
+  tidyAlready: { en: 'The layout is already tidy.' },
   hosts: { en: 'Add hosts first.' },
   even: { en: 'The hosts are already spread evenly.' },
-  notEmpty: { en: 'Select a failure domain that is not empty first.' },
+  notEmpty: { en: 'First select a failure domain that is not empty.' },
   ungrouped: { en: 'Ungroup {count} {count|failure domain|failure domains}' },
 } satisfies Record<string, Localized>;
 

@@ -12,7 +12,7 @@ import { serviceWithId } from '../../../design/services/services.ts';
 const texts = localizedTexts({
   notWritten: 'The browser blocked copying. Press Ctrl/Cmd+C (or X) on the canvas instead.',
   notRead:
-    'The browser blocked access to the clipboard. Press Ctrl/Cmd+V on the canvas instead, or allow it in the site settings.',
+    'The browser blocked access to the clipboard. Press Ctrl/Cmd+V on the canvas instead, or allow clipboard access in the site settings.',
   copied: '{count} {count|element|elements} copied.',
 });
 

@@ -141,7 +141,7 @@ export const edit = {
   'fix-all-safe': {
     icon: Wrench,
     shortcuts: ['Shift+F'],
-    needs: [needsEditing, actionCondition(hasSafeFix, { en: 'No problem has a safe fix.' })],
+    needs: [needsEditing, actionCondition(hasSafeFix, { en: 'No safe fixes are available.' })],
     run: opensDialog('fix-all'),
   },
   'toggle-simulation': {

@@ -24,16 +24,16 @@ import { runTaskWithProgress } from './long-task.ts';
 import { downloadName } from '../../platform/export/download-name.ts';
 
 const texts = localizedTexts({
-  writing: 'Writing the config files…',
+  writing: 'Generating config files…',
   noBundle:
-    'The config files could not be written: {error}. The design is unchanged. Please report this.',
+    'The config files could not be generated: {error}. The design is unchanged. Please report this.',
   noReview:
-    'The design review could not be written: {error}. The design is unchanged. Please report this.',
+    'The design review could not be generated: {error}. The design is unchanged. Please report this.',
   mermaidCopied: 'Mermaid text copied.',
   mermaidRefused:
     'The browser blocked copying. Select the text in the Mermaid panel and copy it there.',
   notKept:
-    'The zip was downloaded, but this browser could not save the version. To plan a later change, keep the zip.',
+    'The zip was downloaded, but this version of the design could not be saved in the browser. Keep the zip, so that you can plan changes from it later.',
 });
 
 export const outputActions = ({ language, versions }: Services) =>

@@ -7,7 +7,7 @@ export const shortcutTexts = {
     description: 'Use Tab and the arrow keys for everything else.',
     singleKeys: 'Single-key shortcuts',
     singleKeysHint:
-      'Shortcuts with one letter, digit or symbol, such as A. Turn them off if you use voice control or hit keys by accident.',
+      'Shortcuts that use a single letter, digit or symbol, such as A. Turn them off if you use voice control or hit keys by accident.',
     canvas: {
       title: 'On the canvas',
       walk: 'Move between shapes, in and out of zones and hosts',
@@ -15,21 +15,21 @@ export const shortcutTexts = {
       select: 'Add to or remove from the selection',
       open: 'Open properties',
       menu: 'Open the shape’s menu',
-      move: 'Move a host to the next zone, or a zone past its neighbour',
+      move: 'Move a host to the next zone, or swap a zone with its neighbour',
     },
     dragging: {
       title: 'While dragging on the canvas',
-      area: 'Select an area: drag on the empty canvas. Inside a zone, hold this key',
-      pan: 'Move the view: use the wheel or the middle button, or hold this key',
+      area: 'Select an area: drag on the empty canvas, or hold this key to drag inside a zone',
+      pan: 'Pan the view: use the mouse wheel or middle button, or hold this key',
       copy: 'Copy instead of move',
       stop: 'Cancel the drag',
     },
     hosts: {
       title: 'In Hosts',
-      next: 'Keep the value, and go one cell down',
+      next: 'Keep the value and move down one cell',
       walk: 'Move between rows',
       ends: 'Go to the first or last cell',
-      discard: 'Discard what was typed',
+      discard: 'Discard what you typed',
     },
     problems: {
       title: 'In the list of problems',

@@ -8,7 +8,7 @@ import type { Workspace } from '../../platform/react/workspace.tsx';
 import { loadLanguage } from './languages.ts';
 
 const notLoaded: Localized = {
-  en: 'The language was not changed, because its texts did not load. Check the connection, reload the page and try again.',
+  en: 'The language could not be loaded, so it was not changed. Check the connection, reload the page and try again.',
 };
 
 /**

@@ -4,8 +4,8 @@ import { NotLoaded, partCrashEvent } from '../../ui/lazy-part.tsx';
 
 export const loadErrorTexts = localizedTexts({
   notLoaded:
-    'This part of Quorate did not load. You may be offline, or Quorate was updated. Try again or reload the page. Your design is safe.',
-  hidden: 'A part of the page crashed. Save to a file (Ctrl/Cmd+S), then reload the page.',
+    'This part of Quorate did not load. You may be offline, or Quorate may have been updated. Try again or reload the page. Your design is safe.',
+  hidden: 'Part of the page crashed. Save to a file (Ctrl/Cmd+S), then reload the page.',
 });
 
 /** Reports code that crashed or could not be loaded, if no error boundary has reported it. */

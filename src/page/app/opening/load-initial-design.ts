@@ -11,7 +11,7 @@ const texts = localizedTexts({
   noStorage:
     'This browser cannot save designs right now ({error}). Save to a file before you leave.',
   damaged:
-    'Your last design could not be read: {reason} It is unchanged. To recover what is readable, click the design’s name at the top.',
+    'Your last design could not be read: {reason} The stored copy is unchanged. To recover the readable parts, click the design’s name at the top.',
 });
 
 /** Maximum number of stored designs to try, in case some are damaged. */

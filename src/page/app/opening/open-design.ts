@@ -6,7 +6,7 @@ import type { SessionStore } from '../../store/session-store.ts';
 import { mayLeaveDesign } from '../../platform/storage/may-leave-design.ts';
 
 const opened: Localized = {
-  en: 'To return to the previous design, click the name at the top.',
+  en: 'To return to the previous design, click the design’s name at the top.',
 };
 
 /** Opens a topology as a new design. Stored designs do not change. */

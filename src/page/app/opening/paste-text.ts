@@ -19,7 +19,7 @@ import { openFiles, pastedFile } from './open-files.ts';
 const texts = localizedTexts({
   empty: 'The clipboard has no text. Copy elements from a canvas first.',
   foreign:
-    'The pasted text was not recognised. Paste elements from a canvas, a whole design, Mermaid diagram or config file, or spreadsheet rows with their header.',
+    'The pasted text was not recognised. Paste canvas elements, a full design, a Mermaid diagram, a config file, or spreadsheet rows with a header.',
 });
 
 /** A kind of text that can be pasted on the canvas. The first match handles the text. */

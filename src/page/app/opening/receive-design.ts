@@ -13,7 +13,7 @@ import { showDesign } from './open-design.ts';
 import { mayLeaveDesign } from '../../platform/storage/may-leave-design.ts';
 
 export const receivedTexts = localizedTexts({
-  here: '{name} has no changes. This browser already has the design, so that one is open.',
+  here: '{name} matches a design that is already in this browser, so that design was opened.',
   published: 'As published',
 });
 

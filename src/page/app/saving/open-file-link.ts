@@ -14,9 +14,9 @@ import { mayLeaveDesign } from '../../platform/storage/may-leave-design.ts';
 
 const texts = localizedTexts({
   closed:
-    'This address no longer opens a file. Run quorate open again, and use the address that it prints.',
-  gone: '{file} was moved or deleted. Bring it back, and open the address again.',
-  broken: '{reason} Correct the file, and open the address again.',
+    'This URL no longer opens a file. Run quorate open again, and use the URL that it prints.',
+  gone: '{file} was moved or deleted. Restore it, then open this URL again.',
+  broken: '{reason} Fix the file, then open this URL again.',
 });
 
 export interface LinkParts {

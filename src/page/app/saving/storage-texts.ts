@@ -11,9 +11,9 @@ export const storageTexts = {
   },
   backup: {
     title: 'Your designs exist only in this browser',
-    text: 'The browser may delete them when disk space runs low. Save this design to a file. To save all, click its name and choose “Export all”.',
+    text: 'The browser may delete them when disk space runs low. Save this design to a file. To save all of them, click the design’s name and choose “Export all”.',
     inSafari:
-      'Safari deletes them 7 days after your last visit. Save this design to a file. To save all, click its name and choose “Export all”.',
+      'Safari deletes them 7 days after your last visit. Save this design to a file. To save all of them, click the design’s name and choose “Export all”.',
     save: 'Save to a file',
   },
 } satisfies TextTable;

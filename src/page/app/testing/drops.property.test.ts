@@ -46,7 +46,7 @@ it('two load balancers and three masters in any order are green after one click'
       for (const { command } of choices) {
         const user = new LineUser(index.topology);
         user.edit(command);
-        expect(user.sentence).toBe('Survives any one host');
+        expect(user.sentence).toBe('Survives the loss of any one host');
         expect(user.errors).toEqual([]);
       }
     }),
@@ -73,7 +73,7 @@ it('asks whether a sketched VIP can move between its zones, and believes either 
   const asked = new LineUser().dropFromPalette([...usualCards, zone, zone, zone]);
   asked.edit(nextSketchStep(asked.index)?.choices[0]?.command);
   expect(asked.sentence).toContain(
-    'Survives any one host or zone, if zone-a and zone-b share a VLAN',
+    'Survives the loss of any one host or zone, if zone-a and zone-b share a VLAN',
   );
   const [yes, no] = asked.assessment.answers.map(({ label, commands }) => {
     const user = new LineUser(asked.index.topology);
@@ -81,7 +81,7 @@ it('asks whether a sketched VIP can move between its zones, and believes either 
     return user;
   });
   expect(yes?.sentence).toBe(
-    'Survives any one host or zone, if zone-a, zone-b and zone-c have independent links',
+    'Survives the loss of any one host or zone, if zone-a, zone-b and zone-c have independent links',
   );
   expect(no?.sentence).toMatch(/^Fails if /);
   expect(no!.reachGreen()).toMatch(green);

@@ -76,7 +76,7 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
           denial(list);
           if (added.some(({ kind }) => kind === 'vip')) user.fail('The denied VIP is back');
         }
-        isVipDenied ||= fact === 'subnet' && english(edit.label) === 'Routed';
+        isVipDenied ||= fact === 'subnet' && english(edit.label) === 'Routed (layer 3)';
         const isJoined =
           user.index.topology.failureDomains.some(({ segment }) => segment) && !isVipDenied;
         if (!isJoined && hasSubnetPerSite(before) && !hasSubnetPerSite(user.index))
@@ -129,10 +129,12 @@ it('asks for the racks of new devices, and does not count them among any two hos
   const rows = [1, 2, 3, 4, 5].map((n) => `m${n},master+etcd,R${n}`);
   const user = await userAfterPasting(['name,role,rack', ...rows].join('\n'));
   user.click(loadBalancingChoices(user.index).find(({ front }) => front === 'external')!);
-  expect(user.sentence).toMatch(/^Survives any two hosts or one rack \(.*\), if the devices/);
+  expect(user.sentence).toMatch(
+    /^Survives the loss of any two hosts or one rack \(.*\), if the devices/,
+  );
   user.click(user.edits[0]!);
   expect(user.sentence).toBe(
-    'Survives any two hosts or one rack (one of lb-1 and lb-2 must stay up)',
+    'Survives the loss of any two hosts or one rack (at least one of lb-1 and lb-2 must stay up)',
   );
 });
 
@@ -174,7 +176,7 @@ it.each([
   denied.clickUntilDone();
   // The sites are routed, so the address that lb2 has from the masters’ network in fra cannot work.
   const isStranded = site === 'ams' && net === '10.1.0';
-  expect(denied.sentence.endsWith('if lb2 gets an address of ams')).toBe(isStranded);
+  expect(denied.sentence.endsWith('if lb2 gets an address in ams')).toBe(isStranded);
   expect(denied.assessment.statement.colour).toBe(isStranded ? 'amber' : 'green');
 });
 
@@ -199,14 +201,14 @@ it.each(['', 'Ashburn'])(
       ['name,role,rack,site', ...[...rows, ...workers].map((row) => `${row},${site}`)].join('\n'),
     );
     user.click(loadBalancingChoices(user.index).find(({ front }) => front === 'pair')!);
-    expect(user.sentence).toBe('Survives any one host or rack');
+    expect(user.sentence).toBe('Survives the loss of any one host or rack');
   },
 );
 
 it('offers a VIP to load balancers that share none today', async () => {
   const rows = ['lb1,lb', 'lb2,lb', ...[1, 2, 3].map((n) => `m${n},master+etcd`)];
   const user = await userAfterPasting(['name,role', ...rows].join('\n'));
-  user.click(user.edits.find(({ label }) => english(label) === 'They don’t')!);
+  user.click(user.edits.find(({ label }) => english(label) === 'No, they don’t')!);
   expect(user.assessment.remedy?.front).toBe('pair');
 });
 

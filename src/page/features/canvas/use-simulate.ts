@@ -10,7 +10,7 @@ import { focusedShapeId } from './use-canvas-keys.ts';
 import { startSimulation } from '../../platform/react/start-simulation.ts';
 
 const noFailure: Localized = {
-  en: 'An address cannot fail. Fail the host or load balancer that holds it.',
+  en: 'An address itself cannot fail. Select the host or load balancer that holds it.',
 };
 
 export interface Simulating {

@@ -14,16 +14,16 @@ import { comparisonIn } from '../../store/mode.ts';
 import { resolveComparison } from './use-compared.ts';
 
 const texts = localizedTexts({
-  accept: 'Accept the change of {name}',
-  undo: 'Undo the change of {name}',
+  accept: 'Accept the change to {name}',
+  undo: 'Undo the change to {name}',
   acceptAll: 'Accept the changes from {name}',
   undoAll: 'Go back to {name}',
   beforeAccept: 'Before the changes from “{name}”',
   beforeUndo: 'Before restoring “{name}”',
   along:
-    '{count} more {count|change|changes} {count|was|were} decided with it, because one is impossible without the other.',
+    'This also applied to {count} other {count|change|changes}, because the changes depend on each other.',
   notKept:
-    'The previous state could not be saved as a version ({error}). Undo still brings it back.',
+    'The previous state could not be saved as a version ({error}). You can still restore it with Undo.',
 });
 
 export type ChangeDecision = 'accept' | 'undo';

@@ -25,7 +25,7 @@ import { shownTitle } from '../../platform/export/shown-title.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 
 const fromList: Localized = {
-  en: 'A list of hosts has no installer, network plugin, DNS domain or API server port, so the plan takes them from the target design.',
+  en: 'A host list does not include the installer, network plugin, DNS domain or API server port, so the plan takes these from the target design.',
 };
 const copied: Localized = { en: 'The plan was copied as Markdown.' };
 

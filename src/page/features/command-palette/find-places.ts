@@ -51,7 +51,7 @@ export interface FoundPlace extends Pick<PlaceEntry, 'id' | 'place'> {
 }
 
 const etcdTopology: Localized = { en: 'etcd topology' };
-const balancerSoftware: Localized = { en: 'Software of the load balancers' };
+const balancerSoftware: Localized = { en: 'Load balancer software' };
 const apiEndpoint: Localized = { en: 'API endpoint' };
 const importedFiles: Localized = { en: 'Imported files' };
 

@@ -8,7 +8,7 @@ import { topologyIndex, type Workspace } from '../../platform/react/workspace.ts
 import { downloadName } from '../../platform/export/download-name.ts';
 
 const texts = localizedTexts({
-  failed: 'The page could not be written: {error}. The design is unchanged.',
+  failed: 'The page could not be generated: {error}. The design is unchanged.',
 });
 
 /** The extension and media type of each format. */

@@ -8,7 +8,7 @@ import { documentFooterOf } from '../../platform/export/formatted-design.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
 import styles from './print.module.css';
 
-const failed = { en: 'The page could not be written: {error}. The design is unchanged.' };
+const failed = { en: 'The page could not be generated: {error}. The design is unchanged.' };
 
 let paper: HTMLElement | undefined;
 

@@ -13,7 +13,7 @@ export const texts = {
   sources: 'Sources',
   marked: 'Highlighted in “{design}”',
   votes: {
-    caption: 'Votes that etcd needs',
+    caption: 'Votes needed for etcd quorum',
     members: 'Voting members',
     quorum: 'Quorum',
     survives: 'Tolerated failures',

@@ -42,7 +42,7 @@ export function planKeepSuggestions(index: TopologyIndex): Command {
   const values = commands.flatMap((each) => (each.type === 'keep' ? each.values : []));
   return {
     type: 'batch',
-    label: message({ en: 'Keep the suggestions' }),
+    label: message({ en: 'Accept suggestions' }),
     commands: [{ type: 'keep', values }, ...commands.filter(({ type }) => type !== 'keep')],
   };
 }

@@ -8,16 +8,17 @@ export const texts = {
   notReadable: 'Cannot be opened',
   position: 'At line {line}, column {column} of the file.',
   disagree: 'Conflicting values',
-  bothRight: 'If the hosts run both files, clients cannot reach the API.',
+  bothRight: 'If both files are deployed as they are, clients cannot reach the API.',
   questions: 'What Quorate did not find',
   assumptions: 'Assumed or missing',
   evidence: 'What the files say',
   shapes: 'How each shape was read',
-  edited: 'You edited the design, and a correction here would replace it. Undo your edits first.',
+  edited:
+    'You have edited the design, and a correction here would overwrite your edits. Undo them first.',
   editedDiagram: {
     title: '{file}: open the embedded design, or read the shapes?',
     choices:
-      'The embedded design is complete, but lacks the edits. The diagram’s shapes have the edits, but lack most settings.',
+      'The embedded design is complete, but does not include the edits made to the diagram. The shapes include those edits, but most settings are missing from them.',
     design: 'Open embedded design',
     drawing: 'Read drawing',
   },
@@ -73,12 +74,12 @@ export const texts = {
     'Paste a Mermaid flowchart, a Markdown page with diagrams, a Mermaid Live link, a Quorate share link, or a cluster config file such as haproxy.cfg. Nothing leaves your browser.',
   sourceText: 'Text or link',
   sourceHint:
-    'You can also drop files on the canvas. Drop all config files of a cluster together to get one design.',
+    'You can also drop files on the canvas. Drop all of a cluster’s config files together to combine them into one design.',
   separator: { en: ', ', as: 'clauses' },
   read: 'Read',
   reading: 'Reading…',
   pasted: 'Pasted text',
   noDiagram:
-    'No Mermaid diagram or known config file found. A diagram starts with a word such as “flowchart LR” or is in a ```mermaid block. Paste config files in full.',
+    'No Mermaid diagram or supported config file was found. A diagram must start with a keyword such as “flowchart LR”, or be in a ```mermaid block. Paste config files in full.',
   place: 'Line {line}, column {column}:',
 } satisfies TextTable;

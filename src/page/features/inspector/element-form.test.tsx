@@ -69,7 +69,7 @@ describe('the advanced fields of a VIP', () => {
 
   it('turn preemption on', () => {
     const vip = show();
-    click(findField('First host takes the VIP back'));
+    click(findField('Preferred host takes the VIP back'));
     expect(vip()).toMatchObject({ preempt: true });
   });
 });

@@ -17,7 +17,7 @@ import { withDesignName } from '../../../design/model/with-design-name.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 
 const rescuedText: Localized = {
-  en: 'These are the readable parts of “{name}”. {count} damaged {count|part is|parts are} missing. Check the design before you rely on it. The damaged original stays in the list of designs.',
+  en: 'Recovered the readable parts of “{name}”. {count} damaged {count|part is|parts are} missing. Check the design before you rely on it. The damaged original stays in the list of designs.',
 };
 
 const copyText: Localized = {

@@ -27,14 +27,15 @@ export const texts = {
   drawing: 'Drawing the picture…',
   draw: 'Draw the picture',
   large: 'A diagram of {count} {count|box|boxes}',
-  largeText: 'Drawing takes a while, so it starts only when you ask. The Mermaid text is complete.',
+  largeText:
+    'A large diagram takes a while to draw, so it is drawn only on request. The Mermaid text is complete.',
   nothing: 'Nothing to show in this view',
   nothingText: 'Add something to the canvas, or choose another view.',
   failed: 'The picture could not be drawn.',
   discard: 'Discard',
   apply: 'Apply to the design',
   reading: 'Reading the text…',
-  idle: 'Your text changes nothing in the design.',
+  idle: 'Your text does not change the design.',
   mistake: 'Line {line}: {mistake}',
   notTaken: 'In the text, but not on the canvas',
 } satisfies TextTable;

@@ -15,7 +15,7 @@ export const texts = {
   items: {
     region: {
       name: 'Region',
-      hint: 'Contains zones. etcd across regions adds their latency to every write',
+      hint: 'Contains zones. Stretching etcd across regions adds latency to every write',
     },
     zone: { name: 'Zone', hint: 'A data centre or availability zone that fails as a whole' },
     rack: { name: 'Rack', hint: 'Hosts that share a cabinet' },
@@ -29,16 +29,16 @@ export const texts = {
     },
     'control-plane': {
       name: 'Master',
-      hint: 'kube-apiserver, controller manager and scheduler of one node',
+      hint: 'A node’s kube-apiserver, controller manager and scheduler',
     },
-    etcd: { name: 'etcd member', hint: 'Stacked on a master’s host, external on its own host' },
+    etcd: { name: 'etcd member', hint: 'Stacked on a master, or external on a dedicated host' },
     note: {
       name: { en: 'Note', as: 'text' },
-      hint: 'A short text on a host, a zone or the whole design',
+      hint: 'A short comment on a host, a zone or the whole design',
     },
     service: {
       name: { en: 'Service', as: 'around the cluster' },
-      hint: 'A registry, bastion or other service around the cluster. Quorate draws it, but never installs it',
+      hint: 'A registry, bastion or other supporting service. Quorate draws it, but never installs it',
     },
     worker: { name: 'Worker', hint: 'A node that runs workloads' },
     vip: {

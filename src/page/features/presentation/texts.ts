@@ -3,7 +3,7 @@ import type { TextTable } from '../../../locales/text-table.ts';
 export const texts = {
   title: 'Present',
   description:
-    'Show failures one by one, full screen or as pictures. Choose the slides and their order. Both are saved with the design.',
+    'Show failures one by one, in full screen or as pictures. Your choice of slides and their order are saved with the design.',
   start: 'Start',
   exportSvg: 'Export as SVG',
   exportPng: 'Export as PNG',

@@ -2,12 +2,12 @@ import type { TextTable } from '../../../locales/text-table.ts';
 
 export const texts = {
   title: 'Rules',
-  description: '{count} {count|rule checks|rules check} every design.',
+  description: 'Every design is checked against {count} {count|rule|rules}.',
   search: 'Search rules',
   list: 'All rules',
   noMatch: 'No rule matches',
   noMatchText: 'Search by title, ID or group.',
-  unknown: 'This version has no rule “{id}”',
+  unknown: 'Rule “{id}” does not exist in this version',
   unknownText: 'It may come from a newer version, or have been renamed.',
   hereNone: 'No problems in this design',
   here: '{count} {count|problem|problems} in this design',

@@ -9,7 +9,7 @@ export const texts = {
   colour: { green: 'Good:', amber: 'Warning:', red: 'Error:' },
   incomplete: {
     label: 'Not confirmed',
-    text: 'Parts of the imported files were left out or needed a guess.',
+    text: 'Parts of the imported files were skipped or had to be guessed.',
   },
   whatIf: 'What if…',
   allAnswers: 'Answer…',
@@ -19,8 +19,8 @@ export const texts = {
     next: 'Next: how do clients reach the API?',
     choose: 'Choose…',
   },
-  changes: 'One click makes these changes:',
+  changes: 'This makes the following changes:',
   views: 'Views',
   dropAnywhere: 'Drop it anywhere',
-  escape: 'Esc brings the start page back',
+  escape: 'Press Esc to return to the start page',
 } satisfies TextTable;

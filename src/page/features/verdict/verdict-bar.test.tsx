@@ -135,7 +135,7 @@ describe('VerdictBar', () => {
     const { page: bar, assess, session } = renderBar(design);
     assess(design);
     expect(bar.get(sentence).title).toMatch(
-      /Fails if zone-a is lost: only 1 of 3 etcd members is left.*Survives any one host/,
+      /Fails if zone-a is lost: etcd loses quorum \(1 of 3 members left\).*Survives the loss of any one host/,
     );
 
     click(bar.get(sentence));
@@ -155,7 +155,9 @@ describe('VerdictBar', () => {
     const { page: bar, assess, session } = renderBar(design);
     assess(design);
     const cause = bar.get(sentence);
-    expect(cause.textContent).toMatch(/^Cannot be installed: the service network .* is too small/);
+    expect(cause.textContent).toMatch(
+      /^Installation would fail: the service network .* is too small/,
+    );
     click(cause);
     expect(session.getState()).toMatchObject({
       panel: 'problems',
@@ -185,7 +187,7 @@ describe('VerdictBar', () => {
     act(() => vi.advanceTimersByTime(5000));
     stop();
     expect(said.slice(before)).toHaveLength(1);
-    expect(said.at(-1)).toMatch(/^false No request reaches a working API/);
+    expect(said.at(-1)).toMatch(/^false The API is unavailable/);
   });
 
   it('asks for the fact on which the verdict depends, and writes the answer', () => {
@@ -199,7 +201,7 @@ describe('VerdictBar', () => {
     });
     act(() => {
       const { assessment, set } = session.getState();
-      const condition = message({ en: 'if both share a subnet' });
+      const condition = message({ en: 'if both are on the same subnet' });
       const statement: SaidVerdict = {
         ...assessment!.statement,
         state: 'depends',
@@ -207,11 +209,13 @@ describe('VerdictBar', () => {
         condition,
         facts: [{ fact: 'subnet' }],
       };
-      const answers = [answer('They do', 'yes'), answer('They don’t', 'no')];
+      const answers = [answer('Yes, they do', 'yes'), answer('No, they don’t', 'no')];
       set({ assessment: { ...assessment!, statement, answers } });
     });
-    expect(bar.get(sentence).textContent).toBe('Survives any one zone, if both share a subnet');
-    const no = bar.all('button').find(({ textContent }) => textContent === 'They don’t');
+    expect(bar.get(sentence).textContent).toBe(
+      'Survives any one zone, if both are on the same subnet',
+    );
+    const no = bar.all('button').find(({ textContent }) => textContent === 'No, they don’t');
     if (no !== undefined) click(no);
     expect(document.getState().topology.metadata.name).toBe('no');
   });
@@ -235,7 +239,7 @@ describe('VerdictBar', () => {
     const design = buildTemplate('stacked-3-zones');
     const { page: bar, assess } = renderBar(design);
     assess(design);
-    expect(bar.get(sentence).textContent).toBe('Survives any one host or zone');
+    expect(bar.get(sentence).textContent).toBe('Survives the loss of any one host or zone');
     expect(bar.container.textContent).not.toMatch(/down/);
   });
 });

@@ -4,13 +4,13 @@ const gone: Localized = {
   en: 'the file was moved or deleted. Choose another with Menu › Save to file.',
 };
 const locked: Localized = {
-  en: 'the file is read-only or in use by another program. Quorate tries again after your next edit.',
+  en: 'the file is read-only or in use by another program. Quorate will retry after your next edit.',
 };
 const full: Localized = {
-  en: 'the disk is full. Free some space. Quorate tries again after your next edit.',
+  en: 'the disk is full. Free up some space. Quorate will retry after your next edit.',
 };
 const overtaken: Localized = { en: 'the file has just changed. Try again.' };
-const closed: Localized = { en: 'quorate open does not respond. Run it again.' };
+const closed: Localized = { en: 'quorate open is not responding. Run it again.' };
 
 /** Messages by the name of the error in the File System standard. */
 const knownFaults: ReadonlyMap<string, Localized> = new Map([

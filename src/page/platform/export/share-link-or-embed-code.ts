@@ -10,7 +10,7 @@ import { embedTitle, encodeSnapshot } from '../embed/encode-snapshot.ts';
 import { runJob } from '../jobs/client.ts';
 
 const tooLong = {
-  en: 'The picture is too large for embed code. Download it, and put the file into your page.',
+  en: 'The picture is too large for embed code. Download it, and add the file to your page.',
 };
 
 /** A link or embed code to copy, or why there is none. */

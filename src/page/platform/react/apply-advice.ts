@@ -6,7 +6,7 @@ import { markHostsAutoPlaced } from './addition.ts';
 import { useEdit } from './edit.ts';
 import { useWorkspace } from './workspace.tsx';
 
-const done: Localized = { en: 'Applied this repair: {changes}' };
+const done: Localized = { en: 'Repair applied: {changes}' };
 
 interface Advice {
   readonly command: Command;

@@ -3,12 +3,12 @@ import { writeClipboard } from '../browser/clipboard.ts';
 import type { Workspace } from './workspace.tsx';
 
 const texts = localizedTexts({
-  link: 'Link copied. It contains the whole design, and no server stores it.',
+  link: 'Link copied. It contains the full design, and nothing is stored on a server.',
   embed:
     'Embed code copied. It does not include the design, so copy it again after you change the design.',
-  long: 'Link copied ({length} characters). Some chat and mail programs cut links after 2,000. Test the link where you paste it, or send the design file from Export.',
+  long: 'Link copied ({length} characters). Some chat and email apps truncate links over 2,000 characters. Test it after pasting, or send the design file from Export.',
   linkOnlyHere:
-    'Link copied. It works only on this computer, where Quorate runs. Send others the design file or a picture from Export.',
+    'Link copied. It works only on this computer, because Quorate is running locally. To share with others, send the design file or a picture from Export.',
 });
 
 /** Copies the link to the design, or the code that embeds it. Call it directly in a handler. */

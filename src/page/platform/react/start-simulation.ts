@@ -5,10 +5,10 @@ import { topologyIndex, type Workspace } from './workspace.tsx';
 
 const texts = localizedTexts({
   masters:
-    'To try a failure, the design needs masters and etcd. Add them in the line “Next” above the canvas.',
-  etcd: 'To try a failure, the design needs etcd. Add etcd in the line “Next” above the canvas.',
+    'To simulate a failure, the design needs masters and etcd. Add them from the “Next” bar above the canvas.',
+  etcd: 'To simulate a failure, the design needs etcd. Add it from the “Next” bar above the canvas.',
   readOnly:
-    'To try a failure, the design needs masters and etcd. Edit a copy to complete the design.',
+    'To simulate a failure, the design needs masters and etcd. Edit a copy to complete the design.',
 });
 
 /**

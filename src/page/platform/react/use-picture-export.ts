@@ -13,7 +13,7 @@ import { downloadName } from '../export/download-name.ts';
 const texts = localizedTexts({
   copied: 'Copied.',
   pictureRefused:
-    'The browser did not copy the picture. That needs HTTPS and access to the clipboard. Download the PNG instead.',
+    'The browser could not copy the picture. Copying requires HTTPS and clipboard access. Download the PNG instead.',
   failed: 'The file could not be created: {detail}. Try again, or choose SVG.',
 });
 

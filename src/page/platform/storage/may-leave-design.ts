@@ -4,7 +4,7 @@ import { hasUndoOrRedo, type DocumentStore } from '../../store/document-store.ts
 import type { SessionStore } from '../../store/session-store.ts';
 
 const question: Localized = {
-  en: 'The last edits could not be saved. To keep them, cancel and save the design as a file. Leave the design and lose them?',
+  en: 'Your latest edits could not be saved. To keep them, cancel and save the design to a file. Leave the design and lose them?',
 };
 
 /** The state that the user has given up, so that one action asks only once. */

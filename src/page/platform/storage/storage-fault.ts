@@ -6,10 +6,10 @@ import {
 } from '../../../design/model/message.ts';
 
 const texts = localizedTexts({
-  full: 'storage is full: free disk space, or click the design’s name and permanently delete designs',
+  full: 'storage is full: free up disk space, or click the design’s name and permanently delete some designs',
   blocked: 'storage is blocked, e.g. in a private window',
   newer: 'a newer version of Quorate is in use: reload the page to get it',
-  silent: 'storage does not respond: close other Quorate tabs and reload the page',
+  silent: 'storage is not responding: close other Quorate tabs and reload the page',
   // Chromium reports this for a damaged database, and if cookies and site data are blocked.
   unreachable:
     'storage is unavailable: check the browser’s cookie and site data settings, and the disk',

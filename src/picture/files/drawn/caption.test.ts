@@ -45,7 +45,7 @@ it('says “on premises” only where a VIP makes the verdict rest on it', () =>
 
 it('names the one master that outside clients know', () => {
   const design = topology().stacked(3).workers(1).nodeProxy().build();
-  expect(caption(design).subtitle).toContain('outside clients use master-1');
+  expect(caption(design).subtitle).toContain('external clients use master-1');
   expect(caption(design).verdict).toContain('for the nodes');
 });
 
@@ -54,7 +54,7 @@ it('promises nothing that depends on an open question', () => {
   design.network.hostSubnets = [];
   markPlaceholders(design, []);
   design.hosts.find(({ name }) => name === 'lb-2')!.addresses = ['10.0.7.12'];
-  expect(caption(design).verdict).toMatch(/, if lb-1 and lb-2 share a subnet\./);
+  expect(caption(design).verdict).toMatch(/, if lb-1 and lb-2 are on the same subnet\./);
   expect(caption(design).verdictColour).toBe('amber');
 });
 

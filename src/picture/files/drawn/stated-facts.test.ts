@@ -29,7 +29,7 @@ it.each([
   ['Workers reach the API via k3s agent', k3s()],
   ['Masters uses 1 of 3 on Azure', masters().cluster({ environment: 'azure' })],
   [
-    'installed by hand · stacked etcd on the masters · AWS',
+    'installed manually · stacked etcd on the masters · AWS',
     masters().cluster({ installer: 'manual', environment: 'aws' }),
   ],
   ['kubeadm · external etcd on 5 hosts', topology().controlPlanes(2).externalEtcd(5)],

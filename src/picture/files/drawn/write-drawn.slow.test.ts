@@ -44,11 +44,11 @@ it('is SVG that any reader can parse, without anything that runs or loads', asyn
 
 it('says in a simulation what is left', () => {
   const design = topology().loadBalancers(2).stacked(3).vip('10.0.0.100').build();
-  expect(pictureJobOf(design).verdict).toBe('Survives any one host.');
+  expect(pictureJobOf(design).verdict).toBe('Survives the loss of any one host.');
   const lost = { failed: ['host-m1'] };
   const played = { scenario: lost, report: explainScenario(indexTopology(design), lost) };
   expect(pictureJobOf(design, { played }).shown).toMatchObject({
-    heading: 'The API keeps working',
+    heading: 'The API stays up',
     tone: 'green',
   });
   const after = (...failed: string[]): string => {
@@ -57,10 +57,10 @@ it('says in a simulation what is left', () => {
     return pictureJobOf(design, { played: { scenario, report } }).verdict;
   };
   expect(after('host-m1')).toBe(
-    'master-1 is lost. Requests hang for up to 10 s. Until master-1 returns, the next failure can stop the API.',
+    'master-1 is lost. Requests hang for up to 10 s. Until master-1 recovers, one more failure could take the API down.',
   );
   expect(after('host-m1', 'host-m2')).toMatch(
-    /are lost\. The API is back when one of them returns/,
+    /are lost\. The API comes back when any one of them recovers/,
   );
 });
 

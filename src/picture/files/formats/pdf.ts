@@ -6,7 +6,7 @@ import { PictureError } from '../painter.ts';
 import { writePdf } from '../pdf/write-pdf.ts';
 
 const texts = localizedTexts({
-  unread: 'The diagram cannot be a PDF. Use SVG instead.',
+  unread: 'This diagram cannot be exported as a PDF. Use SVG instead.',
 });
 
 /** One page with the size of the picture. */

@@ -74,7 +74,7 @@ export function ownDowntimeText(own: OwnDowntime): Message {
     : message(unmeasured);
 }
 
-const partial: Localized = { en: '{downtime}, counting partial outages in full' };
+const partial: Localized = { en: '{downtime}, counting partial outages as full downtime' };
 
 /**
  * Appends “counting partial outages in full” if that applies. It explains why a TCP health check
@@ -85,10 +85,10 @@ export function withPartialOutageNote(downtime: Message, own: OwnDowntime): Mess
 }
 
 const rough = localizedTexts({
-  none: 'Under 1 minute down a year',
-  minutes: 'About {count} {count|minute|minutes} down a year',
-  hours: 'About {count} {count|hour|hours} down a year',
-  days: 'About {count} {count|day|days} down a year',
+  none: 'Under 1 minute of downtime a year',
+  minutes: 'About {count} {count|minute|minutes} of downtime a year',
+  hours: 'About {count} {count|hour|hours} of downtime a year',
+  days: 'About {count} {count|day|days} of downtime a year',
   unmeasured: 'Downtime not measured',
 });
 

@@ -25,10 +25,10 @@ const texts = localizedTexts({
 });
 
 const limitTexts: Readonly<Record<Limit, Localized>> = {
-  'bdd-budget': { en: 'The design is too complex for the exact method.' },
+  'bdd-budget': { en: 'The design is too complex for an exact calculation.' },
   'cut-set-budget': { en: 'There are too many sets to list. Only the smallest are shown.' },
   'availability-budget': {
-    en: 'The availability is unknown, because the computation reached its limit.',
+    en: 'Availability is unknown, because the calculation reached its limit.',
   },
 };
 

@@ -11,12 +11,12 @@ import type { OwnDowntime } from './analysis.ts';
 import { withPartialOutageNote, downtimeText, roughDowntime } from './availability-text.ts';
 
 const texts = localizedTexts({
-  zone: 'Failures of a whole zone are not counted, because the design has no zones.',
-  region: 'Failures of the whole region are not counted.',
-  regionAdds: 'Failures of the whole region are not counted. They would add {time}.',
-  partial: 'Time in which only some requests fail counts in full.',
+  zone: 'Outages of an entire zone are not counted, because the design has no zones.',
+  region: 'Outages of the entire region are not counted.',
+  regionAdds: 'Outages of the entire region are not counted. They would add {time}.',
+  partial: 'Partial outages count as full downtime.',
   unmeasured:
-    'The downtime is not measured. The figures for what a provider runs are refund thresholds or guesses.',
+    'This downtime is not based on measurements. The figures for provider-run services are SLA refund thresholds or estimates.',
 });
 
 /**
@@ -46,7 +46,7 @@ export function downtimeNotes(
   ];
 }
 
-const withoutZones: Localized = { en: '{downtime}, without zone failures' };
+const withoutZones: Localized = { en: '{downtime}, excluding zone failures' };
 const oneZone: Localized = { en: '{downtime}, all in one zone' };
 
 /**

@@ -23,7 +23,7 @@ function lose(design: Topology, ...failed: string[]) {
 it('shows a zone that has lost its only uplink as unreachable, and counts its voter as up', () => {
   const { what, sentence, follows, shapes } = lose(twoRoomsWith({ through }), 'a');
   expect(what).toBe(
-    'a is lost. office is still running but unreachable, because its only uplink ends in a.',
+    'a is lost. office is still running but unreachable, because its only uplink goes through a.',
   );
   expect(sentence).toContain('3 of 5 voters are up, 2 reachable, 3 needed');
   expect(follows).toContain('Restore the link to office.');
@@ -38,7 +38,7 @@ it('shows a zone that has lost its only uplink as unreachable, and counts its vo
 
 it('advises to reconnect before a rebuild if the unreachable voters are not enough', () => {
   expect(lose(twoRoomsWith({ through }), 'a', 'host-m2').follows).toMatch(
-    /Restore the link to office before you rebuild etcd\..* rebuild etcd from a remaining member/,
+    /Restore the link to office before you rebuild etcd\..* rebuild etcd from a surviving member/,
   );
 });
 
@@ -65,6 +65,6 @@ it('warns that the pods of an unreachable node may still run', () => {
 
 it('names the array of a host that stops in another zone', () => {
   expect(lose(twoRoomsWith({ arrays: { san: ['a', 'master-1', 'master-2'] } }), 'a').what).toBe(
-    'a is lost. master-2 stops too, because its disks are on san in a.',
+    'a is lost. master-2 also goes down, because its disks are on san in a.',
   );
 });

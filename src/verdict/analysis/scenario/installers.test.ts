@@ -17,7 +17,7 @@ it('keeps the nodes of k3s working without the endpoint', () => {
   expect(loseOnlyBalancer('k3s')).toContain('The nodes keep working');
   expect(loseOnlyBalancer('k3s')).not.toContain('NotReady');
   expect(loseOnlyBalancer('talos')).toMatch(/keep working.*turned KubePrism off/);
-  expect(loseOnlyBalancer('k0s')).toMatch(/NotReady.*on which Envoy is turned on/);
+  expect(loseOnlyBalancer('k0s')).toMatch(/NotReady.*where Envoy is turned on/);
   expect(loseOnlyBalancer('kubeadm')).toContain('NotReady');
 });
 
@@ -43,7 +43,7 @@ it('stops a server of k3s as a whole', () => {
   expect(afterEtcdStops(designFor('k3s').nodeProxy())).toBe('degraded');
   expect(afterEtcdStops(designFor('rke2').nodeProxy())).toBe('partial');
   expect(scenarioJson(designFor('k3s').nodeProxy(), 'm1:kube-apiserver')).toContain(
-    '2 of 3 etcd voters',
+    '2 of 3 etcd voters lost',
   );
 });
 
@@ -61,15 +61,13 @@ it('gives built-in programs no times of others', () => {
   expect(scenarioJson(designFor('k0s').kubeVip('10.0.0.100'), 'host-m1')).toContain(
     'm1 > m2, 0–3.2 s',
   );
-  expect(scenarioJson(designFor('k3s').nodeProxy(), 'host-m1')).toContain(
-    'not known how long requests',
-  );
+  expect(scenarioJson(designFor('k3s').nodeProxy(), 'host-m1')).toContain('not known how long');
 });
 
 it('blames no load balancer that the clients pass by', () => {
   const design = topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100', { port: 6443 });
   expect(scenarioJson(design, 'm1:kube-apiserver')).toContain(
-    'clients reach only the API server on',
+    'clients can reach only the API server on',
   );
 });
 

@@ -47,18 +47,18 @@ function answerTo(design: Topology, ...cut: string[]) {
 describe('a cut link between two sites with a witness', () => {
   it('stops the API at the end without the etcd leader', () => {
     expect(answerTo(onMasters('all'), 'zone-a', 'zone-b')).toEqual({
-      result: 'The API stops in zone-b',
+      result: 'The API goes down in zone-b',
       what: 'The link between zone-a and zone-b is cut.',
       effect: 'Elsewhere, requests hang for up to 40 s.',
-      note: 'This is the worst case, with the etcd leader in zone-a. With the leader in zone-b, the API stops in zone-a. With the leader in zone-c, both ends keep the API. Both ends hold the VIP, so clients in zone-c can reach the wrong one. Quorate assumes that no traffic is rerouted through zone-c.',
+      note: 'This is the worst case, with the etcd leader in zone-a. With the leader in zone-b, the API stops in zone-a. With the leader in zone-c, the API stays up at both ends. Both ends hold the VIP, so clients in zone-c may connect to the wrong end. Quorate assumes that no traffic is rerouted through zone-c.',
       caption:
         'This is the worst case, with the etcd leader in zone-a. Quorate assumes that no traffic is rerouted through zone-c.',
       advice:
-        'Fewer requests would fail if each master used only its own etcd member. A DNS name with health checks, instead of the VIP, would help clients in zone-c. To prevent this, add a second link on a separate route, or reroute through zone-c.',
+        'Fewer requests would fail if each master used only its own etcd member. Replacing the VIP with a health-checked DNS name would help clients in zone-c. To prevent this, add a second link on a separate route, or reroute traffic through zone-c.',
       sentence: 'The link between zone-a and zone-b is cut',
     });
     expect(answerTo(onMasters('all'), 'zone-b', 'zone-a')['result']).toBe(
-      'The API stops in zone-a',
+      'The API goes down in zone-a',
     );
   });
 
@@ -80,7 +80,7 @@ describe('a cut link between two sites with a witness', () => {
     expect(inB).toContain(
       'The workers here become NotReady. Kubernetes can evict their pods 300 s later',
     );
-    expect(inC?.[0]).toMatch(/^The API can stop: two hosts hold/);
+    expect(inC?.[0]).toMatch(/^The API could go down: two hosts hold/);
   });
 
   it('says what the likely answer to an open question would change', () => {
@@ -89,9 +89,11 @@ describe('a cut link between two sites with a witness', () => {
     const index = indexTopology({ ...drawn, endpoints: [], checks });
     const scenario = cutOf(['zone-b', 'zone-a']);
     const told = summariseFailure(index, { scenario, report: explainScenario(index, scenario) });
-    expect(inEnglish(told!.result)).toBe('The API stops everywhere');
+    expect(inEnglish(told!.result)).toBe('The API goes down everywhere');
     for (const text of [told!.note!, told!.caption!])
-      expect(inEnglish(text)).toMatch(/open question\. If .*, the API stops in zone-a instead\.$/);
+      expect(inEnglish(text)).toMatch(
+        /open question\. If .*, the API goes down in zone-a instead\.$/,
+      );
   });
 
   it('does not count a host outside the subnet of the VIP as a second holder', () => {
@@ -102,33 +104,33 @@ describe('a cut link between two sites with a witness', () => {
       stretched: true,
     }));
     const { result, note } = answerTo(design, 'zone-b', 'zone-a');
-    expect(result).toBe('The API stops everywhere');
+    expect(result).toBe('The API goes down everywhere');
     expect(note).toMatch(/^zone-b has working masters, but \S+ cannot take over/);
     expect(note).not.toContain('hold the VIP');
-    expect(answerTo(design, 'zone-a', 'zone-b')['result']).toBe('The API stops in zone-b');
+    expect(answerTo(design, 'zone-a', 'zone-b')['result']).toBe('The API goes down in zone-b');
   });
 
   it('fails requests in both sites if the witness leads, unless masters use their own members', () => {
     expect(answerTo(onMasters('all'), 'zone-c', 'zone-a')['result']).toBe(
-      'The API stops in zone-c, and up to 45% of requests fail in zone-a and zone-b',
+      'The API goes down in zone-c, and up to 45% of requests fail in zone-a and zone-b',
     );
     expect(answerTo(onMasters('own'), 'zone-c', 'zone-a')).toMatchObject({
-      result: 'The API stops in zone-c',
+      result: 'The API goes down in zone-c',
       effect: 'Elsewhere, requests hang for up to 20 s.',
       advice:
-        'A DNS name with health checks, instead of the VIP, would help clients in zone-c. To prevent this, add a second link on a separate route, or reroute through zone-b.',
+        'Replacing the VIP with a health-checked DNS name would help clients in zone-c. To prevent this, add a second link on a separate route, or reroute traffic through zone-b.',
     });
   });
 
   it('does not call a better position of the leader the worst case', () => {
     expect(answerTo(onMasters('all'), 'zone-a', 'zone-c')['note']).toMatch(
-      /^This is with the etcd leader in zone-a\. With the leader in zone-c, .* 45% /,
+      /^This assumes that the etcd leader is in zone-a\. With the leader in zone-c, .* 45% /,
     );
   });
 
   it('states the loss where own members are no option', () => {
     expect(answerTo(separateHosts().build(), 'zone-c', 'zone-b')['advice']).toMatch(
-      /no fix for this with etcd on separate hosts\./,
+      /no fix for this when etcd runs on separate hosts\./,
     );
     const design = onMasters('all');
     const kubespray = {
@@ -136,7 +138,7 @@ describe('a cut link between two sites with a witness', () => {
       cluster: { ...design.cluster, installer: 'kubespray' as const },
     };
     expect(answerTo(kubespray, 'zone-c', 'zone-b')['advice']).toMatch(
-      /no fix for this with Kubespray\./,
+      /no fix for this in Kubespray clusters\./,
     );
   });
 });

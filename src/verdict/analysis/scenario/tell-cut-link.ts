@@ -21,48 +21,49 @@ import { failingPercent } from './outcome-texts.ts';
 import type { ScenarioOutcome } from './scenario-report.ts';
 
 const headlines = localizedTexts({
-  keeps: 'The API keeps working',
-  stopsEverywhere: 'The API stops everywhere',
-  stops: 'The API stops in {stopped}',
-  mayStop: 'The API can stop in {stopped}',
+  keeps: 'The API stays up',
+  stopsEverywhere: 'The API goes down everywhere',
+  stops: 'The API goes down in {stopped}',
+  mayStop: 'The API could go down in {stopped}',
   failsEverywhere: 'Up to {percent}% of API requests fail',
   fails: 'Up to {percent}% of API requests fail in {failing}',
-  both: 'The API stops in {stopped}, and up to {percent}% of requests fail in {failing}',
+  both: 'The API goes down in {stopped}, and up to {percent}% of requests fail in {failing}',
 });
 
 const clauses = localizedTexts({
-  keeps: 'the API keeps working',
-  stopsEverywhere: 'the API stops everywhere',
-  stops: 'the API stops in {stopped}',
-  mayStop: 'the API can stop in {stopped}',
+  keeps: 'the API stays up',
+  stopsEverywhere: 'the API goes down everywhere',
+  stops: 'the API goes down in {stopped}',
+  mayStop: 'the API could go down in {stopped}',
   failsEverywhere: 'up to {percent}% of API requests fail',
   fails: 'up to {percent}% of API requests fail in {failing}',
-  both: 'the API stops in {stopped}, and up to {percent}% of requests fail in {failing}',
+  both: 'the API goes down in {stopped}, and up to {percent}% of requests fail in {failing}',
 });
 
 /** For another position of the leader. The sentence on the VIP says what a third site gets. */
-const otherClauses = { ...clauses, mayStop: { en: 'both ends keep the API' } };
+const otherClauses = { ...clauses, mayStop: { en: 'the API stays up at both ends' } };
 
 const texts = localizedTexts({
   withLeader: '{outcome} (etcd leader in {zone})',
   cut: 'The link between {a} and {b} is cut',
   noZone: 'locations without a zone',
   cause: '{zone} has working masters, but {cause}.',
-  leader: 'This is with the etcd leader in {zone}.',
+  leader: 'This assumes that the etcd leader is in {zone}.',
   worstLeader: 'This is the worst case, with the etcd leader in {zone}.',
   otherLeader: 'With the leader in {zones}, {outcome}.',
-  leaderless: 'The etcd members at one end can be without a leader until the link is restored.',
+  leaderless: 'The etcd members at one end may have no leader until the link is restored.',
   twice: 'Both ends hold the VIP.',
-  twiceFor: 'Both ends hold the VIP, so clients in {zones} can reach the wrong one.',
+  twiceFor: 'Both ends hold the VIP, so clients in {zones} may connect to the wrong end.',
   noRerouting: 'Quorate assumes that no traffic is rerouted through {zones}.',
   ownMembers: 'Fewer requests would fail if each master used only its own etcd member.',
   separateHosts:
-    'The masters also send requests to the etcd members without a leader. Quorate has no fix for this with etcd on separate hosts.',
+    'The masters also send requests to the etcd members that have no leader. Quorate has no fix for this when etcd runs on separate hosts.',
   otherInstaller:
-    'The masters also send requests to the etcd members without a leader. Quorate has no fix for this with {installer}.',
+    'The masters also send requests to the etcd members that have no leader. Quorate has no fix for this in {installer} clusters.',
   secondLink: 'To prevent this, add a second link on a separate route.',
-  reroute: 'To prevent this, add a second link on a separate route, or reroute through {zones}.',
-  dns: 'A DNS name with health checks, instead of the VIP, would help clients in {zones}.',
+  reroute:
+    'To prevent this, add a second link on a separate route, or reroute traffic through {zones}.',
+  dns: 'Replacing the VIP with a health-checked DNS name would help clients in {zones}.',
 });
 
 /** The most zones in which the etcd leader is tried. */

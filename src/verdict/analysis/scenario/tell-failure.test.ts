@@ -27,26 +27,26 @@ function headlineTexts(names: readonly string[], example?: ExampleOf): readonly 
 describe('failureHeadlineOf', () => {
   it.each<[names: readonly string[], said: readonly string[]]>([
     [[], []],
-    [['worker-1'], ['The API keeps working', 'worker-1 is lost.']],
+    [['worker-1'], ['The API stays up', 'worker-1 is lost.']],
     [
       ['zone-a'],
       [
-        'The API keeps working',
-        'zone-a is lost. Requests hang for up to 10 s. Until zone-a returns, the API needs every other control plane host.',
+        'The API stays up',
+        'zone-a is lost. Requests hang for up to 10 s. Until zone-a recovers, losing any other control plane host takes the API down.',
       ],
     ],
     [
       ['lb-1'],
       [
-        'The API keeps working',
-        'lb-1 is lost. Requests hang for up to 4 s. Until lb-1 returns, the next failure can stop the API.',
+        'The API stays up',
+        'lb-1 is lost. Requests hang for up to 4 s. Until lb-1 recovers, one more failure could take the API down.',
       ],
     ],
     [
       ['master-1', 'master-2'],
       [
-        'The API stops',
-        'master-1 and master-2 are lost. The API is back when one of them returns. Until then, nothing new starts.',
+        'The API goes down',
+        'master-1 and master-2 are lost. The API comes back when any one of them recovers. Until then, nothing can be deployed, scaled or rescheduled.',
       ],
     ],
   ])('says of %j: %j', (names, said) => {
@@ -65,9 +65,9 @@ describe('failureHeadlineOf', () => {
       scenario,
       report: explainScenario(index, scenario),
     });
-    expect(renderMessage(headline!.result, 'en')).toBe('The API stops for some clients');
+    expect(renderMessage(headline!.result, 'en')).toBe('The API is down for some clients');
     expect(renderMessage(headline!.sentence, 'en')).toBe('zone-a is isolated');
-    expect(renderMessage(headline!.note!, 'en')).toMatch(/^From zone-a: the API stops\. From /);
+    expect(renderMessage(headline!.note!, 'en')).toMatch(/^From zone-a: the API goes down\. From /);
   });
 });
 
@@ -75,7 +75,7 @@ it('names what has returned, because the seconds are those of its return', () =>
   const scenario = { failed: ['zone-a'] };
   const report = explainScenario(index, scenario, { failed: ['zone-a', 'zone-b'] });
   expect(renderMessage(failureHeadlineOf(index, { scenario, report })!.what, 'en')).toBe(
-    'zone-a is lost, and zone-b is back.',
+    'zone-a is lost, and zone-b has recovered.',
   );
 });
 
@@ -89,6 +89,6 @@ it('promises no return of an API that fails without the loss', () => {
     report: explainScenario(broken, scenario),
   });
   expect(renderMessage(headlineDetails(headline!), 'en')).toBe(
-    'master-1 is lost. Requests also fail while nothing is lost.',
+    'master-1 is lost. Requests fail even when everything is up.',
   );
 });

@@ -29,6 +29,6 @@ export function failoverVips(index: TopologyIndex): ConfiguredVip[] {
 }
 
 export const checkLoadBalancer: RuleFix = {
-  safe: 'Check the local load balancer',
+  safe: 'Add a check for the local load balancer',
   patch: { check: 'load-balancer' },
 };

@@ -10,7 +10,7 @@ describe('removing one voter', () => {
       topology().zones(2).stacked(4).build(),
     );
     expect(others).toEqual([]);
-    expect(made?.label).toContain('4 voters tolerate no more failures than 3');
+    expect(made?.label).toContain('4 voting members tolerate no more failures than 3');
     expect(made?.after.topology.hosts).toHaveLength(3);
     expect(made?.after.controlPlanes).toHaveLength(3);
   });

@@ -4,9 +4,10 @@ import { shrinkLayer } from '../../layers/shrink.ts';
 import type { Offer } from '../offer.ts';
 
 const texts = localizedTexts({
-  external: 'Remove one etcd member from {cluster}: {count} tolerate no more failures than {fewer}',
+  external:
+    'Remove one etcd member from {cluster}: {count} members tolerate no more failures than {fewer}',
   stacked:
-    'Remove one master with its etcd member: {count} voters tolerate no more failures than {fewer}',
+    'Remove one master and its etcd member: {count} voting members tolerate no more failures than {fewer}',
 });
 
 /** Removes a voter if their number is even. */

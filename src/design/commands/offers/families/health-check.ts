@@ -6,7 +6,7 @@ import { message, type Localized } from '../../../model/message.ts';
 import { mostTouched, type Offer } from '../offer.ts';
 
 const text: Localized = {
-  en: 'Make HAProxy check /readyz on {names}, so that masters without etcd get no requests',
+  en: 'Make HAProxy on {names} check /readyz, so that it stops sending requests to masters that cannot reach etcd',
 };
 
 /** Replaces NGINX's passive check or a TCP check with one that also detects etcd failures. */

@@ -7,7 +7,7 @@ import { message, type Localized } from '../../../model/message.ts';
 import { mostTouched, replayDraft, type Offer } from '../offer.ts';
 
 const text: Localized = {
-  en: 'Run the load balancers on the masters instead of on separate hosts. Clients then use port {port}',
+  en: 'Run the load balancers on the masters instead of on separate hosts. Clients will use port {port}',
 };
 
 /**

@@ -19,7 +19,7 @@ describe('a third zone', () => {
     const one = topology().zones(1).stacked(3).loadBalancers(2).vip('').build();
     const made = applyEachOffer(thirdZoneOffers, one);
     expect(made.map(({ label }) => label)).toEqual([
-      'Spread everything across three zones. New: zone-b, zone-c',
+      'Spread everything across three zones, adding zone-b, zone-c',
     ]);
     expect(Object.values(etcdCountByZone(made[0]!))).toEqual([1, 1, 1]);
     expect(Object.values(countPerDomain(made[0]!.after, 'load-balancer'))).toEqual([1, 1]);

@@ -9,7 +9,7 @@ import { mostTouched, replayDraft, type Offer } from '../offer.ts';
 
 const texts = localizedTexts({
   witness: 'Place an etcd member of {cluster} in a third zone, {zone}',
-  three: 'Spread everything across three zones. New: {zones}',
+  three: 'Spread everything across three zones, adding {zones}',
 });
 
 /**

@@ -79,6 +79,6 @@ it('keeps an omitted interface real where v2 did, but never on a VIP holder', ()
 
 it('rejects a v3 file with the old list, and says how to convert it', () => {
   expect(() => migrated(withList(pair(), ['eth0'], 'quorate/v3'))).toThrow(
-    /checks\.examples.*Set apiVersion back to quorate\/v2/,
+    /checks\.examples.*Either set apiVersion back to quorate\/v2/,
   );
 });

@@ -4,9 +4,9 @@ export const texts = {
   ofDesign: 'Note on the design',
   ofOwner: 'Note on {name}',
   named: '{note}: {text}',
-  keys: 'Enter changes the text, and Delete removes the note. Shift and an arrow key move the note to the next host or zone.',
-  writingKeys: 'Enter saves the note. Shift and Enter begin a new line.',
+  keys: 'Press Enter to edit the note, or Delete to remove it. Press Shift and an arrow key to move it to the next host or zone.',
+  writingKeys: 'Press Enter to save the note, or Shift+Enter to start a new line.',
   placeholder: 'Write a note',
   remove: 'Delete the note',
-  removed: 'The note is deleted.',
+  removed: 'Note deleted.',
 } as const satisfies TextTable;

@@ -2,7 +2,7 @@ import type { TextTable } from '../../../../locales/text-table.ts';
 
 export const texts = {
   about:
-    'A service is something around the cluster, such as a registry or a bastion. Quorate draws it and lists its firewall rules, but never installs it.',
+    'A service is a system that supports the cluster, such as a registry or a bastion. Quorate draws it and lists its firewall rules, but never installs it.',
   add: 'Add service',
   external: 'External service',
   name: 'Name',
@@ -11,7 +11,7 @@ export const texts = {
   impact: 'Without it:',
   hosts: {
     label: 'Runs on',
-    none: 'External: it does not run on a host of this design, so it survives the loss of any of them.',
+    none: 'External: it does not run on any host in this design, so it is not affected if one of them is lost.',
     add: 'Add a host',
     choose: 'Choose a host',
     remove: 'Remove from {name}',
@@ -23,11 +23,11 @@ export const texts = {
     title: 'Connections',
     from: 'Used by',
     to: 'Connects to',
-    none: 'such as nodes 443',
+    none: 'e.g. nodes 443',
     assumed: 'These ports are assumed.',
     confirm: 'Confirm ports',
     reset: 'Reset connections',
-    help: 'Type the other end, then its ports: “nodes 443, hosts udp/53”. An end is masters, workers, nodes, etcd, hosts (all cluster hosts), load-balancers, admins, users, api (without ports), another service, a subnet, or any text.',
+    help: 'Enter the other end followed by its ports, such as “nodes 443, hosts udp/53”. The other end can be masters, workers, nodes, etcd, hosts (all cluster hosts), load-balancers, admins, users, api (without ports), another service, a subnet, or any text.',
   },
   settings: { title: 'From the settings', show: 'Edit “{name}”' },
 } satisfies TextTable;

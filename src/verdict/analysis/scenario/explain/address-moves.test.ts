@@ -36,7 +36,7 @@ describe('VIPs', () => {
     // skew adds 0.6 s.
     expect(told?.moves).toEqual(['vip: lb1 > lb2, 6.6–16.6 s']);
     expect(told?.why).toEqual([
-      'HAProxy on lb-1 no longer reaches a master (3 failed checks). Then keepalived’s check there fails 3 times, 2 s apart, and lb-2 takes over',
+      'HAProxy on lb-1 can no longer reach any master (3 failed checks). The keepalived check on that host then fails 3 times, 2 s apart, and lb-2 takes over',
     ]);
     const unchecked = scenarioTexts(stackedInThreeZones(), { cuts }).flatMap(({ moves }) => moves);
     expect(unchecked.filter((move) => move.includes('> lb2'))).toEqual([]);
@@ -46,7 +46,7 @@ describe('VIPs', () => {
     const [told] = scenarioTexts(stackedInThreeZones(), { failed: [] }, { failed: ['lb1'] });
     expect(told).toMatchObject({ moves: [], stays: ['vip: lb2'] });
     expect(told?.follows).toBe(
-      'lb-2 keeps vip until it fails, because keepalived is set to nopreempt.',
+      'lb-2 keeps vip for as long as it stays up, because keepalived is set to nopreempt.',
     );
   });
 
@@ -91,7 +91,9 @@ describe('VIPs', () => {
         const [told] = scenarioTexts(withVip(stuck), { failed: [dead] });
         expect(told?.moves).toEqual([]);
         expect(told?.sentence).toContain('API is unavailable');
-        expect(told?.follows).toContain('lb-1 keeps vip although its load balancer has failed');
+        expect(told?.follows).toContain(
+          'lb-1 still holds vip although its load balancer has failed',
+        );
       }
       expect(moved(stuck, 'host-lb1')).toEqual(['vip: lb1 > lb2, 2.6–3.6 s']);
     }
@@ -114,7 +116,7 @@ describe('VIPs', () => {
       });
     const [stays] = scenarioTexts(three, { failed: ['lb1', 'lb2:proxy'] }, { failed: ['lb1'] });
     expect(stays?.moves).toEqual(['vip: lb2 > lb3, for good']);
-    expect(stays?.why[0]).toContain('only after you move the VIP manually');
+    expect(stays?.why[0]).toContain('until you move the VIP manually');
     // keepalived ignores nopreempt on the host that starts as MASTER.
     expect(moved({ initialState: 'master' }, '', 'lb1')).toEqual(['vip: lb2 > lb1, 5.6–7.6 s']);
   });

@@ -41,30 +41,30 @@ const texts = localizedTexts({
   weighedDelay:
     'The check on {from} fails {fall} {fall|time|times}, {interval} s apart, which lowers its priority. {to} preempts after preempt_delay {delay} s and 3 × advert_int {advert} s + skew {skew} s',
   noBackend:
-    'HAProxy on {from} no longer reaches a master ({falls} failed {falls|check|checks}). Then keepalived’s check there fails {fall} {fall|time|times}, {interval} s apart, and {to} takes over',
+    'HAProxy on {from} can no longer reach any master ({falls} failed {falls|check|checks}). The keepalived check on that host then fails {fall} {fall|time|times}, {interval} s apart, and {to} takes over',
   stuck:
-    'keepalived on {from} is not set to release the VIP in this case. Clients reach {to} only after you move the VIP manually',
-  back: '{to} is back and preempts after {rise} successful {rise|check|checks}, {interval} s apart, plus 3 × advert_int {advert} s + skew {skew} s',
+    'keepalived on {from} is not configured to release the VIP in this case. Clients cannot reach {to} until you move the VIP manually',
+  back: '{to} has recovered and preempts after {rise} successful {rise|check|checks}, {interval} s apart, plus 3 × advert_int {advert} s + skew {skew} s',
   backDelay:
-    '{to} is back and preempts after {rise} successful {rise|check|checks}, {interval} s apart, plus preempt_delay {delay} s and 3 × advert_int {advert} s + skew {skew} s',
+    '{to} has recovered and preempts after {rise} successful {rise|check|checks}, {interval} s apart, plus preempt_delay {delay} s and 3 × advert_int {advert} s + skew {skew} s',
   unchecked:
-    '{to} takes the VIP after 3 × advert_int {advert} s + skew {skew} s without another advertisement',
+    '{to} takes the VIP after receiving no advertisements for 3 × advert_int {advert} s + skew {skew} s',
   first:
-    'After startup, {to} takes the VIP after {rise} successful {rise|check|checks}, {interval} s apart, plus 3 × advert_int {advert} s + skew {skew} s without another advertisement',
+    'On startup, {to} takes the VIP after {rise} successful {rise|check|checks}, {interval} s apart, plus 3 × advert_int {advert} s + skew {skew} s without receiving an advertisement',
   healed:
-    '{from} releases the VIP at the next advertisement from {to} (advert_int {advert} s), which announces itself every {refresh} s',
+    '{from} releases the VIP when it receives the next advertisement from {to} (advert_int {advert} s). The remaining holder re-announces the VIP every {refresh} s',
   nobody: 'Clients here cannot reach a working load balancer that is the only holder of the VIP',
   lease:
-    'The lease of {from} expires after {duration} s. The others retry about every {retry} s, and the new holder announces the VIP within {arpDelay} s',
+    'The lease held by {from} expires after {duration} s. The other masters retry about every {retry} s, and the new holder announces the VIP within {arpDelay} s',
   leaseAssumed:
-    'The lease of {from} is assumed to expire after {duration} s, because an import does not read the timers of kube-vip',
+    'The lease held by {from} is assumed to expire after {duration} s, because the import does not read the kube-vip timers',
   leaseFirst:
     'The lease can be acquired once the API accepts writes. Masters retry about every {retry} s',
-  leaseLost: 'Clients here reach no master that can renew the lease',
+  leaseLost: 'Clients here cannot reach any master that can renew the lease',
   session:
-    'Unless the last holder releases the VIP, Talos waits until that holder’s etcd session of {seconds} s expires',
-  noMaster: 'Clients here reach no working master at the VIP',
-  k0s: 'The keepalived of k0s on {to} takes the VIP after at most 3 × advert_int {advert} s + skew {skew} s, by default',
+    'Unless the previous holder releases the VIP, Talos waits {seconds} s for that holder’s etcd session to expire',
+  noMaster: 'Clients here cannot reach a working master through the VIP',
+  k0s: 'By default, k0s’s keepalived on {to} takes over the VIP after at most 3 × advert_int {advert} s + skew {skew} s',
 });
 
 /**

@@ -21,18 +21,18 @@ import { apiEndpointOf } from '../../../../design/graph/endpoint-target.ts';
 
 const texts = localizedTexts({
   silent:
-    'kubectl and the kubelet close open connections to {names} after {open} s. A new connection waits up to {wait} s, and then uses another address of {endpoint}. Other clients can differ',
+    'kubectl and the kubelet close open connections to {names} after {open} s. A new connection waits up to {wait} s, then tries another {endpoint} address. Other clients may behave differently',
   removed:
-    'The health checks of {endpoint} remove {names} after up to {checks} s, and resolvers keep the old answer for {ttl} s. New connections there fail until then',
+    'The health checks for {endpoint} remove {names} within {checks} s, and resolvers cache the old record for {ttl} s. Until then, new connections to a failed address do not succeed',
   restarted:
-    'Health checks in DNS close no connections. Those to {names} keep failing until the liveness probe restarts kube-apiserver',
+    'DNS health checks do not close existing connections. Connections to {names} keep failing until the liveness probe restarts kube-apiserver',
   stays: '{endpoint} still points to {names}, so each new connection can wait up to {wait} s.',
   leaves:
-    'After up to {seconds} s, {endpoint} no longer points to {names}, and new connections do not wait.',
+    'Within {seconds} s, {endpoint} stops pointing to {names}, and new connections no longer have to wait.',
   notReady:
-    'Nodes that were connected to {names} can be NotReady for a moment, until their kubelets have connected again.',
+    'Nodes that were connected to {names} may briefly become NotReady until their kubelets reconnect.',
   unready:
-    'Clients of {endpoint} can still connect to {names}, so they try no other address. Their requests fail.',
+    'Clients that use {endpoint} can still connect to {names}, so they do not try another address, and their requests fail.',
 });
 
 /**

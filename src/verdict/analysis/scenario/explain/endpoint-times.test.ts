@@ -43,10 +43,10 @@ it('asks for the takeover before the moment at which all requests work', () => {
   const moments = failureTimelineOf(index, scenario, explainScenario(index, scenario).sides[0]!);
   expect(moments.slice(0, 5).map(({ what }) => renderMessage(what, 'en'))).toEqual([
     'Requests hang',
-    'etcd has a new leader',
-    'Controllers and scheduler work',
+    'etcd elects a new leader',
+    'Controllers and scheduler resume',
     'f5-2 takes over',
-    'All requests work',
+    'All requests succeed',
   ]);
   expect(moments.slice(3, 5)).toMatchObject([
     { isOpen: true, asks: 'f5' },
@@ -61,7 +61,7 @@ it('counts its health check if only an API server stops', () => {
 it.each([
   ['aws', /up to 20 s\.$/],
   ['gcp', /up to 45 s\.$/],
-  ['other', /plus the time until cloud notices it\.$/],
+  ['other', /plus the time that cloud takes to detect the failure\.$/],
 ] as const)('counts the health check of a load balancer of %s', (provider, expected) => {
   expect(effectText(topology().stacked(3).cloudLoadBalancer(provider).build(), 'host-m1')).toMatch(
     expected,

@@ -12,12 +12,12 @@ import { nameMessage } from './names.ts';
 import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
-  stays: '{holder} keeps {endpoint} until it fails, because all masters have the same priority.',
-  unchecked:
-    '{holder} holds {endpoint}, because the keepalived of k0s does not check the API server.',
-  forwards: 'The proxy of k0s on {holder} forwards to the masters that work.',
+  stays:
+    '{holder} keeps {endpoint} for as long as it stays up, because all masters have the same priority.',
+  unchecked: '{holder} holds {endpoint}, because k0s’s keepalived does not check the API server.',
+  forwards: 'The k0s proxy on {holder} forwards requests to the healthy masters.',
   stale:
-    'Before k0s {release}, the proxy on {holder} learns its targets only from its own API server. Until that is back, some new connections fail.',
+    'Before k0s {release}, the proxy on {holder} gets its backends only from the local API server. Until that API server recovers, some new connections fail.',
 });
 
 const checksMasters = ({ topology }: TopologyIndex): boolean =>

@@ -11,10 +11,11 @@ import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
   mayDrop:
-    '{holder} may drop {endpoint}, because the renewal of its lease can hang at the lost etcd member. A master then takes the VIP again',
-  untilBack: 'the time until {endpoint} is back if {holder} drops it',
-  longerLease: '{endpoint} moves later if its lease is longer than the assumed {duration} s',
-  restOfLease: 'any lease time of kube-vip beyond the assumed {duration} s',
+    '{holder} may drop {endpoint}, because its lease renewal can hang on the failed etcd member. One of the masters then reclaims the VIP',
+  untilBack: 'the time for {endpoint} to recover if {holder} drops it',
+  longerLease:
+    '{endpoint} takes longer to fail over if its lease is longer than the assumed {duration} s',
+  restOfLease: 'any kube-vip lease time beyond the assumed {duration} s',
 });
 
 /** etcd gives up a lost write after this many seconds plus two election timeouts: `ReqTimeout`. */

@@ -18,14 +18,14 @@ function nodeLossText(count: number, zones: readonly string[]): string {
 
 it('keeps a CoreDNS pod, and evicts, when a labelled zone is lost', () => {
   expect(nodeLossText(6, ['fra', 'muc'])).toMatch(
-    /start elsewhere\. If a CoreDNS pod ran there, .* up to 72 s\.$/,
+    /start elsewhere\. If a CoreDNS pod was running there, .* up to 72 s\.$/,
   );
 });
 
 it('promises neither for zones that setup.sh does not label by itself', () => {
   const said = nodeLossText(6, ['zone-a', 'zone-b']);
-  expect(said).toContain('That eviction needs zone labels');
-  expect(said).toContain('every lookup fails until one starts elsewhere, after about 350 s');
+  expect(said).toContain('This eviction requires zone labels');
+  expect(said).toContain('every lookup fails until one is rescheduled, which takes about 350 s');
 });
 
 it('can lose all CoreDNS pods with hosts of two zones', () => {

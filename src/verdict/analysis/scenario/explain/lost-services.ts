@@ -11,7 +11,7 @@ import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
   down: '{name} is down.',
-  downWith: '{name} is down with {hosts}.',
+  downWith: '{name} went down with {hosts}.',
   unreachable: '{name} on {hosts} cannot be reached from here.',
   downToo: '{names} {count|is|are} down too.',
   sentences: '{one} {next}',

@@ -19,12 +19,12 @@ import type { Situation } from './situation.ts';
 const texts = localizedTexts({
   withoutApi: 'Only {workers} cannot reach it.',
   withoutProxy:
-    'The proxy on {workers} failed. Pods there keep running. {count|The node becomes|The nodes become} NotReady after {grace} s. After another {toleration} s, Kubernetes starts the pods elsewhere.',
+    'The proxy on {workers} has failed. The pods there keep running, but {count|the node becomes|the nodes become} NotReady after {grace} s. After another {toleration} s, Kubernetes starts the pods elsewhere.',
   outsideMaster:
-    'kubectl outside the cluster no longer works with the address of {endpointTarget}. The nodes do not need it. Until it is back, use the address of another master.',
+    'Outside the cluster, kubectl can no longer connect to {endpointTarget}. The nodes do not need that address. Until it recovers, use another master’s address.',
   outsideEndpoint:
-    'kubectl outside the cluster no longer works with {endpointTarget}. The nodes do not need it, because each has its own proxy.',
-  wait: 'New connections from a node to {masters} wait up to {connect} s. Then the proxy on the node uses another master',
+    'Outside the cluster, kubectl can no longer connect to {endpointTarget}. The nodes do not need that endpoint, because each has its own proxy.',
+  wait: 'New connections from a node to {masters} wait up to {connect} s, and the node’s proxy then switches to another master',
 });
 
 /**

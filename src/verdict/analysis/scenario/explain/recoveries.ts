@@ -9,7 +9,7 @@ import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
   election:
-    '{cluster}: has quorum again and elects a leader (up to twice the election timeout of {timeout} ms)',
+    '{cluster}: regains quorum and elects a leader (within twice the election timeout of {timeout} ms)',
   back: 'HAProxy ({balancers}) adds {masters} back after {rise} successful {rise|check|checks}, up to {down} s and then {fast} s apart',
   importedBack:
     'With its default settings, HAProxy ({balancers}) adds {masters} back after {rise} successful {rise|check|checks}, {down} s apart',

@@ -8,9 +8,9 @@ import { joinWithAnd } from '../../../../design/model/wording/join-list.ts';
 
 const texts = localizedTexts({
   unreachable:
-    '{zones} {count|is|are} still running but unreachable, because {count|its only uplink ends|their only uplinks end} in {place}.',
+    '{zones} {count|is|are} still running but unreachable, because {count|its only uplink goes|their only uplinks go} through {place}.',
   disks:
-    '{hosts} {count|stops|stop} too, because {count|its|their} disks are on {storage} in {place}.',
+    '{hosts} also {count|goes|go} down, because {count|its|their} disks are on {storage} in {place}.',
 });
 
 /** Sentences about the zones that have lost their only uplink with one of `failed`. */

@@ -10,10 +10,11 @@ export const rule = ruleOnDesign({
   id: 'control-plane/api-down',
   severity: 'error',
   lastResort: ['down'],
-  title: 'The API does not work without a failure',
+  title: 'The API is down even without a failure',
   says: { down: '{verdict}.' },
-  why: 'Every request needs a way from the API endpoint to a master that reaches etcd. Redundancy does not help if there is none.',
-  remedy: 'Connect the API endpoint to the masters, and put both where they can reach each other.',
+  why: 'Every request needs a path from the API endpoint to a master that can reach etcd. Without such a path, redundancy does not help.',
+  remedy:
+    'Connect the API endpoint to the masters, and place them where they can reach each other.',
   references: [references.kubeadmHa, references.model],
   wrong: (_, { design }) => {
     const { likely, sentence } = describeSurvival(design);

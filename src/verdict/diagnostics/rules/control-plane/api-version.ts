@@ -16,11 +16,11 @@ export const rule = ruleOnDesign({
   thresholds,
   title: 'Kubernetes too old for the kubeadm config',
   says: {
-    old: 'The bundle uses kubeadm config API v1beta4, which kubeadm {version} does not support. It needs 1.{least} or later.',
+    old: 'The bundle uses kubeadm config API v1beta4, which kubeadm {version} cannot read. You need version 1.{least} or later.',
   },
-  why: 'kubeadm init and kubeadm join stop at an unknown config API version. All Kubernetes versions before 1.31 are end of life.',
+  why: 'kubeadm init and kubeadm join fail on an unknown config API version. All Kubernetes versions before 1.31 are end of life.',
   remedy:
-    'Use Kubernetes 1.31 or later, preferably a supported version. If the cluster already runs, set `checks.running` to true.',
+    'Use Kubernetes 1.31 or later, preferably a supported version. For an existing cluster, set `checks.running` to true.',
   field: 'kubernetesVersion',
   brief: { en: 'kubeadm {version} is too old for the config files' },
   references: [

@@ -15,21 +15,21 @@ export const rule = ruleOnDesign({
   says: {
     loopback: 'The API servers listen only on {address}, which other hosts cannot reach.',
     elsewhere:
-      'The API servers are set to listen on {address}, which is not an address of {hosts}, so they do not start there.',
+      'The API servers are set to listen on {address}. They will not start on {hosts}, where this address does not exist.',
     local:
-      'The API server listens only on {address}, but “{endpoint}” connects to it on 127.0.0.1, which fails.',
+      'The API server listens only on {address}, so “{endpoint}” cannot connect to it on 127.0.0.1.',
     shared:
-      'All masters get {option} {address} for {program}. {hosts} {hosts|does|do} not have this address, so {program} does not start there.',
+      '{program} is configured with {option} {address} on every master. {hosts} {hosts|does|do} not have this address, so {program} will not start there.',
     advertised:
-      'All API servers advertise {address}, which is not an address of {hosts}. If the host with this address fails, pods can no longer reach the API.',
+      'All API servers advertise {address}, which does not belong to {hosts}. If the host with this address fails, pods can no longer reach the API.',
     front:
-      'All API servers advertise {address}. Each node then opens its tunnel to only one master, so logs and exec fail on the others.',
+      'All API servers advertise {address}. As a result, each node opens a tunnel to only one master, and kubectl logs and exec fail through the other masters.',
   },
   why: 'By default, the API server listens on every address of its host. With bind-address it listens on only one, so kube-vip and local checks can no longer reach it on 127.0.0.1.',
   remedy:
     'Remove bind-address. If a load balancer runs on the same host, give it a different port.',
   remedies: {
-    shared: 'Remove the flag, or give each master its own address in it.',
+    shared: 'Remove the flag, or set it to each master’s own address.',
     advertised: 'Remove advertise-address, so that each master advertises its own address.',
     front: 'Remove advertise-address, so that each master advertises its own address.',
   },

@@ -13,7 +13,7 @@ ruleTester(rule, {
   ],
   invalid: [
     {
-      name: 'the address of a master',
+      name: 'a master’s address',
       topology: withEndpoint('10.0.0.12'),
       diagnostics: [
         { messageId: 'node', severity: 'error', targets: ['cluster', 'host-m2', 'm2'] },

@@ -9,16 +9,18 @@ import { ruleOnEndpoint } from '../../support/rule-on.ts';
 export const rule = ruleOnEndpoint({
   id: 'control-plane/endpoint-port',
   severity: 'error',
-  title: 'Clients use another port',
+  title: 'Clients connect to the wrong port',
   says: {
     differ:
-      'Clients reach “{endpoint}” on port {port}, but these load balancers listen on another port: {members}.',
+      'Clients connect to “{endpoint}” on port {port}, so they cannot reach these load balancers, which listen on a different port: {members}.',
     bypass:
-      'Clients reach “{endpoint}” on the API server’s port {port}. They bypass the load balancers {members}, and reach only the master that holds the VIP.',
-    masters: 'Clients reach “{endpoint}” on port {port}, but the API servers listen on {other}.',
+      'Clients connect to “{endpoint}” on port {port}, which is the API server’s port. They bypass the load balancers ({members}) and reach only the master that holds the VIP.',
+    masters:
+      'Clients connect to “{endpoint}” on port {port}, but the API servers listen on {other}, so the connections fail.',
   },
-  why: 'controlPlaneEndpoint has only one port. Through a program on another port, nodes cannot join and clients cannot reach the API.',
-  remedy: 'Use the same port for the endpoint and for all programs behind it.',
+  why: 'controlPlaneEndpoint has only one port. If a load balancer or API server behind it listens on a different port, nodes cannot join through it and clients cannot use it to reach the API.',
+  remedy:
+    'Use the same port for the endpoint and for the load balancers or API servers directly behind it.',
   field: 'port',
   references: [references.kubeadmHa, references.kubeadmConsiderations],
   wrong: endpointPortMismatch,
@@ -50,7 +52,7 @@ export const rule = ruleOnEndpoint({
       if (!isFree || endpointsWithMixedPorts(after).some((id) => !before.includes(id))) continue;
       const { commands = [] } = draft;
       return {
-        suggestion: 'Use port {port} on all load balancers of “{endpoint}”',
+        suggestion: 'Use port {port} on all load balancers behind “{endpoint}”',
         data: { endpoint: endpoint.name, port },
         commands,
       };

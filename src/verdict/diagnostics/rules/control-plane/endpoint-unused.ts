@@ -6,13 +6,13 @@ import { ruleOnEndpoint } from '../../support/rule-on.ts';
 export const rule = ruleOnEndpoint({
   id: 'control-plane/endpoint-unused',
   severity: 'info',
-  title: 'API endpoint without clients',
+  title: 'Unused API endpoint',
   says: {
-    other: 'The cluster does not use “{endpoint}”. Its API endpoint points to “{used}”.',
+    other: 'The cluster does not use “{endpoint}”, because its API endpoint points to “{used}”.',
     single:
-      'The cluster does not use “{endpoint}”. Its API endpoint points to “{used}”, which depends on one host.',
+      'The cluster does not use “{endpoint}”, because its API endpoint points to “{used}”, which depends on a single host.',
   },
-  why: 'The installer writes one name or address into every kubeconfig. Another endpoint does not help if this one fails.',
+  why: 'The installer writes a single name or address into every kubeconfig. If that endpoint fails, clients do not fail over to another one.',
   remedy: 'Point the API endpoint to the VIP or load balancer that clients should use.',
   references: [references.kubeadmHa],
   wrong: unusedEndpoint,

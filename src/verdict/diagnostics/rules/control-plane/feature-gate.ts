@@ -7,14 +7,15 @@ export const rule = ruleOnDesign({
   severity: 'error',
   title: 'Unknown kubeadm feature gate',
   says: {
-    early: 'kubeadm {version} stops at the feature gate {gate}, which was added in 1.{first}.',
-    gone: 'kubeadm {version} stops at the feature gate {gate}, which was removed in 1.{gone}.',
+    early:
+      'kubeadm {version} will fail on the feature gate {gate}, which was not added until 1.{first}.',
+    gone: 'kubeadm {version} will fail on the feature gate {gate}, which was removed in 1.{gone}.',
   },
   why: 'kubeadm treats an unknown feature gate as an error, even one that an earlier version needed.',
   remedy:
     'Remove the gate from the cluster settings. The bundle sets it for versions that need it.',
   field: 'featureGates',
-  brief: { en: 'kubeadm {version} does not have the feature gate {gate}' },
+  brief: { en: 'kubeadm {version} does not support the feature gate {gate}' },
   references: [
     'kubernetes/cmd/kubeadm/app/features/features.go, InitFeatureGates',
     'Kubernetes pull requests 129589 and 135773 (EtcdLearnerMode and ControlPlaneKubeletLocalMode removed)',

@@ -15,11 +15,11 @@ export const rule = ruleOnDesign({
   title: 'Clients reconnect for no benefit',
   says: {
     oneMaster:
-      '{option}={value} makes clients reconnect now and then, but there is only one master to reconnect to.',
+      '{option}={value} makes clients reconnect occasionally, but there is only one master to reconnect to.',
     noBalancer:
-      '{option}={value} makes clients reconnect now and then, but no load balancer sends them to another master.',
+      '{option}={value} makes clients reconnect occasionally, but there is no load balancer to send them to another master.',
   },
-  why: 'This flag spreads HTTP/2 connections across several API servers behind a load balancer. Without both, it only causes extra reconnects.',
+  why: 'This flag spreads HTTP/2 connections across several API servers behind a load balancer. With only one API server, or without a load balancer, it just causes extra reconnects.',
   remedy: 'Remove the flag. The bundle sets it where it helps.',
   field: 'apiServerOptions',
   references: [

@@ -10,10 +10,10 @@ export const rule = ruleOnDesign({
   title: 'The installer does not allow a setting',
   says: {
     port: 'The API server port is {port}, but {installer} always uses {fixed}.',
-    flag: '{installer} sets the flag {flag} of {program} itself, and does not start the program if you set it too.',
+    flag: '{installer} sets the {program} flag {flag} itself, and will not start {program} if you set it too.',
   },
-  why: 'RKE2 has no setting for the port of its API servers. Talos reserves the flags for its own certificates, addresses and files.',
-  remedy: 'Use the installer’s own value. A load balancer can still offer the API on another port.',
+  why: 'RKE2 does not let you change the API server port. Talos reserves the flags that refer to its own certificates, addresses and files.',
+  remedy: 'Use the installer’s value. A load balancer can still expose the API on another port.',
   remedies: { flag: 'Remove the flags that the installer sets itself.' },
   brief: { en: '{installer} does not allow a setting' },
   references: [
@@ -27,7 +27,7 @@ export const rule = ruleOnDesign({
           suggestion: 'Use the installer’s port',
           cluster: { apiServerPort: Number(data['fixed']) },
         }
-      : { suggestion: 'Remove the installer’s own flags', edit: removeTalosFlags },
+      : { suggestion: 'Remove the reserved flags', edit: removeTalosFlags },
 });
 
 const withoutTalosFlags = (program: string, options: readonly ProgramOption[]): ProgramOption[] =>

@@ -13,18 +13,20 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 export const rule = ruleOnDesign({
   id: 'control-plane/installer-version',
   severity: 'warning',
-  title: 'The installer lacks this Kubernetes version',
+  title: 'Kubernetes version not supported by installer',
   says: {
     lacks:
       '{installer} {release} cannot install Kubernetes {version}. The nearest version that it can install is {known}.',
     unknown:
-      'Quorate does not know whether {installer} offers Kubernetes {version}. It knows that {installer} offers {known}.',
+      'Quorate cannot confirm that {installer} supports Kubernetes {version}. It is known to support {known}.',
   },
-  why: 'Each release of an installer supports only some Kubernetes versions, and new ones come weeks or months late.',
+  why: 'Each installer release supports only some Kubernetes versions, and support for a new version takes weeks or months to arrive.',
   remedy:
-    'Change the Kubernetes version. If you use another release of the installer that has this version, waive this problem.',
+    'Change the Kubernetes version. If you use a different installer release that supports this version, waive this problem.',
   cannotBuild: ({ messageId }) =>
-    messageId === 'lacks' ? { en: '{installer} {release} lacks Kubernetes {version}' } : undefined,
+    messageId === 'lacks'
+      ? { en: '{installer} {release} does not support Kubernetes {version}' }
+      : undefined,
   folds: 'installation',
   field: 'kubernetesVersion',
   references: [references.model],

@@ -9,11 +9,11 @@ const GATE = 'ControlPlaneKubeletLocalMode';
 const thresholds = {
   first: {
     value: localModeOffByDefault.first,
-    about: { en: 'first minor version with the gate' },
+    about: { en: 'first minor version that has the feature gate' },
   },
   last: {
     value: localModeOffByDefault.last,
-    about: { en: 'last minor version where it is off by default' },
+    about: { en: 'last minor version where the feature gate is off by default' },
   },
 } as const;
 

@@ -10,11 +10,11 @@ export const rule = ruleOnDesign({
   reportsMissingPart: true,
   title: 'No API endpoint',
   says: {
-    one: 'The API has no name or shared address. Certificates and kubeconfigs then contain the master’s own address, and no other master can join later.',
+    one: 'The API has no DNS name or shared address. Certificates and kubeconfigs will use the master’s own address, so you cannot add masters later.',
     several:
-      'The API has no name or shared address. kubeadm needs one to join the {masters} masters to one control plane.',
+      'The API has no DNS name or shared address. kubeadm needs one to join {masters} masters into a single control plane.',
   },
-  why: 'kubeadm writes controlPlaneEndpoint into certificates, kubeconfigs and ConfigMaps. Setting it later means recreating all of them.',
+  why: 'kubeadm writes controlPlaneEndpoint into certificates, kubeconfigs and ConfigMaps. Setting it later means regenerating all of them.',
   remedy:
     'Give the VIP or load balancer an address, or enter a DNS name that points to it, even with a single master.',
   references: [references.kubeadmCreate, references.kubeadmHa],

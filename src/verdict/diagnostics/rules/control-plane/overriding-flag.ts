@@ -8,14 +8,14 @@ export const rule = ruleOnDesign({
   severity: 'error',
   title: 'A flag contradicts the design',
   says: {
-    port: 'The flag {flag} moves the API servers to port {value}, but load balancers, probes and clients use port {own}. No request arrives.',
+    port: 'The flag {flag} moves the API servers to port {value}, but load balancers, probes and clients use port {own}. Requests will not reach the API servers.',
     network:
-      'The flag {flag} has the network {value}, but the design has {own}. Certificates, kube-proxy and the pod network follow the design.',
+      'The flag {flag} is set to {value}, but the design specifies {own}. Certificates, kube-proxy and the pod network use the value from the design.',
     folder:
-      'The flag {flag} moves data of etcd to {value}, but the installation and the restore prepare only /var/lib/etcd. A member can start without its data.',
+      'The flag {flag} moves etcd data to {value}, but the install and restore steps prepare only /var/lib/etcd. A member could start without its data.',
   },
-  why: 'A flag changes only one program. All other files take the value from the design.',
-  remedy: 'Remove the flag, and change the setting of the design instead.',
+  why: 'A flag affects only one component. All the other config files take their value from the design.',
+  remedy: 'Remove the flag, and change the corresponding setting in the design instead.',
   remedies: { folder: 'Remove the flag. To give etcd its own disk, mount it at /var/lib/etcd.' },
   references: [references.kubeadmHa, references.etcdOptions],
   wrong: overridingFlags,

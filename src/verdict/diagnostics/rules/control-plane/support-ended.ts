@@ -12,12 +12,12 @@ export const rule = ruleOnDesign({
   severity: 'warning',
   title: 'Kubernetes version is end of life',
   says: {
-    ended: 'Support for Kubernetes {version} ended on {day}.',
-    longAgo: 'Support for Kubernetes {version} has ended.',
+    ended: 'Support for Kubernetes {version} ended on {day}, so it no longer gets security fixes.',
+    longAgo: 'Support for Kubernetes {version} has ended, so it no longer gets security fixes.',
   },
   why: 'Bugs and security holes found in an end-of-life version are never fixed.',
   remedy:
-    'Upgrade to a supported version, one minor version at a time. If Quorate offers none, enter a newer version or update Quorate.',
+    'Upgrade to a supported version, one minor version at a time. If Quorate does not list one, enter a newer version manually or update Quorate.',
   field: 'kubernetesVersion',
   references: ['Kubernetes, Patch Releases: https://kubernetes.io/releases/patch-releases/'],
   needs: { release: knownKubernetesVersion },

@@ -9,11 +9,11 @@ export const rule = ruleOnDesign({
   reportsMissingPart: true,
   title: 'Two stacked masters',
   says: {
-    two: 'Two masters with stacked etcd survive no failure, because two members need a quorum of two.',
+    two: 'Two masters with stacked etcd cannot tolerate any failure, because etcd needs both members for quorum.',
   },
-  why: 'If either host fails, the other etcd member has no quorum and its API server stops serving. That is worse than a single master.',
+  why: 'If either host fails, the remaining etcd member loses quorum and its API server stops serving. That is worse than having a single master.',
   remedy:
-    'Add a third master or a small etcd host. With only two hosts, run one master with snapshots, and accept a restore by hand.',
+    'Add a third master or a small etcd host. If you have only two hosts, run one master, take etcd snapshots, and plan to restore manually after a failure.',
   explains: { losses: ['no-quorum'] },
   weakPoint: 'hosts',
   restatesLoss: true,

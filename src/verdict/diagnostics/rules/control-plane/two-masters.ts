@@ -12,9 +12,9 @@ export const rule = ruleOnDesign({
   reportsMissingPart: true,
   title: 'Only two masters',
   says: {
-    two: 'Two masters tolerate one failure. Until it is repaired, and during upgrades, there is no redundancy.',
+    two: 'Two masters tolerate one failure, but leave no redundancy while one is down or being upgraded.',
   },
-  why: 'With external etcd, masters need no quorum, so two are enough. But each upgrade takes one of them offline.',
+  why: 'With external etcd, the masters do not need quorum, so two are enough. However, an upgrade takes each of them offline in turn.',
   remedy: 'Add a third master if you need redundancy during upgrades.',
   folds: 'expected',
   references: [references.kubeadmTopology, references.model],

@@ -33,7 +33,7 @@ export const rule = ruleOnDesign({
     return {
       suggestion: isMaster
         ? 'Use the cluster’s version {version} on every master'
-        : 'Use the cluster’s version {version} there',
+        : 'Use the cluster’s version {version} on this node',
       data: { version: index.topology.cluster.kubernetesVersion },
       edit: (draft) => {
         for (const { id, version } of isMaster ? index.controlPlanes : index.workers) {

@@ -12,13 +12,13 @@ export const rule = ruleOnEtcd({
   severity: 'error',
   title: 'etcd advertises an unreachable address',
   says: {
-    own: '“{cluster}” advertises {url} ({option}), so other hosts connect to themselves instead.',
+    own: '“{cluster}” advertises {url} ({option}), so other hosts connect to themselves instead of to the member.',
     alone:
       'The only member of “{cluster}” advertises {url} ({option}), so no other master can join.',
   },
   why: 'Members and clients connect to the advertised URLs. A loopback or unspecified address points each of them to its own host.',
   remedy:
-    'Advertise each host’s own address, as the bundle does. A running member also needs “etcdctl member update” with its new peer URL.',
+    'Advertise each host’s own address, as the bundle does. If a member is already running, also update its peer URL with “etcdctl member update”.',
   field: 'options',
   references: [
     'etcd FAQ, "What is the difference between listen-<client,peer>-urls, advertise-client-urls or initial-advertise-peer-urls?": https://etcd.io/docs/v3.6/faq/',

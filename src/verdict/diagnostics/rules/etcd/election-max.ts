@@ -13,10 +13,11 @@ export const rule = ruleOnEtcd({
   thresholds: { most: timingLimits.electionTimeout },
   title: 'Election timeout above 50 seconds',
   says: {
-    max: '“{cluster}” has an election timeout of {election} ms. Above {most} ms, etcd does not start.',
+    max: '“{cluster}” has an election timeout of {election} ms. etcd will not start with a timeout above {most} ms.',
   },
-  why: 'After its leader fails, the cluster can be without a leader, and the API without writes, for this long. etcd rejects longer timeouts.',
-  remedy: 'Set the election timeout to ten round trips between the members, but at most 50000 ms.',
+  why: 'When the leader fails, etcd can be without a leader for as long as the election timeout, and the API cannot accept writes in that time. etcd rejects timeouts above 50 seconds.',
+  remedy:
+    'Set the election timeout to ten times the round-trip time between the members, up to a maximum of 50000 ms.',
   field: 'electionTimeout',
   references: [references.etcdTuning, 'Measured: etcd refuses to start'],
   wrong: electionTimeoutTooLong,

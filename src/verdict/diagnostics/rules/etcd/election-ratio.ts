@@ -10,7 +10,7 @@ export const rule = ruleOnEtcd({
   title: 'Election timeout below five heartbeats',
   says: {
     ratio:
-      '“{cluster}” has an election timeout of {election} ms and a heartbeat of {heartbeat} ms. Below {least} ms, etcd does not start.',
+      '“{cluster}” has an election timeout of {election} ms and a heartbeat interval of {heartbeat} ms. etcd will not start unless the timeout is at least {least} ms.',
   },
   why: 'A follower must be able to miss a few heartbeats without starting an election, so etcd rejects election timeouts below five heartbeats.',
   remedy: 'Set the election timeout to ten heartbeat intervals.',

@@ -15,11 +15,11 @@ export const rule = ruleOnEtcd({
   title: 'Election timeout too short for the latency',
   says: {
     short:
-      '“{cluster}” has an election timeout of {election} ms, but its voters are up to {rtt} ms apart. It needs {least} ms, which is ten round trips.',
+      '“{cluster}” has an election timeout of {election} ms, but the round-trip time between its voting members is up to {rtt} ms. A timeout below {least} ms (ten round trips) can trigger unnecessary elections.',
   },
-  why: 'If the election timeout is shorter than ten round trips, normal network jitter looks like a failed leader. Needless elections start, and writes stop during each one.',
+  why: 'If the election timeout is shorter than ten round trips, normal network jitter looks like a leader failure. This triggers unnecessary elections, and writes stall during each one.',
   remedy:
-    'Set the election timeout to ten heartbeats and at least ten times the longest round trip, or move the voters closer together.',
+    'Set the election timeout to ten heartbeat intervals or ten times the longest round-trip time, whichever is greater. Alternatively, move the voting members closer together.',
   field: 'electionTimeout',
   references: [references.etcdTuning],
   needs: { rtt: longestRoundTrip },

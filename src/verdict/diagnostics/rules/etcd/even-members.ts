@@ -13,9 +13,9 @@ export const rule = ruleOnEtcd({
   reportsMissingPart: true,
   title: 'Even number of etcd members',
   says: {
-    even: 'The {count} voters of “{cluster}” tolerate {tolerance} {tolerance|failure|failures}, the same as {fewer} voters, because the quorum is {quorum}.',
+    even: '“{cluster}” has {count} voting members and needs {quorum} for quorum. It tolerates {tolerance} {tolerance|failure|failures}, the same as a cluster of {fewer}.',
   },
-  why: 'The extra member raises the quorum but not the failure tolerance. If a partition splits the members into equal halves, neither side has a quorum.',
+  why: 'The extra member raises the quorum size without improving fault tolerance. If a network partition splits the members into equal halves, neither side has quorum.',
   remedy: 'Add or remove one member to get an odd number.',
   weakPoint: 'hosts',
   references: [references.etcdFaqOdd, 'Measured: 4 voters, 2 lost, writes stop'],

@@ -6,16 +6,20 @@ import { ruleOnEtcd } from '../../support/rule-on.ts';
 const thresholds = {
   least: {
     value: 0.5,
-    about: { en: 'fewest round trips between the farthest voters per heartbeat' },
+    about: {
+      en: 'minimum heartbeat interval, as a multiple of the longest round-trip time between voting members',
+    },
   },
   most: {
     value: 1.5,
-    about: { en: 'most round trips between the farthest voters per heartbeat' },
+    about: {
+      en: 'maximum heartbeat interval, as a multiple of the longest round-trip time between voting members',
+    },
   },
   near: {
     value: 67,
     unit: 'ms',
-    about: { en: 'longest round trip that suits the default heartbeat of 100 ms' },
+    about: { en: 'longest round-trip time that suits the default heartbeat interval of 100 ms' },
   },
 } as const;
 
@@ -26,12 +30,12 @@ export const rule = ruleOnEtcd({
   title: 'Heartbeat does not match the latency',
   says: {
     short:
-      '“{cluster}” has a heartbeat of {heartbeat} ms, but its voters are up to {rtt} ms apart. Each heartbeat is sent long before the last one is answered.',
-    long: '“{cluster}” has a heartbeat of {heartbeat} ms, but its voters are at most {rtt} ms apart. {fitting} ms is enough.',
+      '“{cluster}” has a heartbeat interval of {heartbeat} ms, but the round-trip time between its voting members is up to {rtt} ms. Each heartbeat is sent long before the previous one is acknowledged, which only adds network load.',
+    long: '“{cluster}” has a heartbeat interval of {heartbeat} ms, so it is slow to detect a failed leader. The round-trip time between its voting members is at most {rtt} ms, so an interval of {fitting} ms is enough.',
   },
-  why: 'The heartbeat should match the longest round trip between members. Shorter heartbeats only add network load, and longer ones delay the detection of a failed leader.',
+  why: 'The heartbeat interval should match the longest round-trip time between members. A shorter interval only adds network load, and a longer one delays the detection of a failed leader.',
   remedy:
-    'Set the heartbeat to the longest round trip, but at least 100 ms, and the election timeout to ten heartbeats.',
+    'Set the heartbeat interval to the longest round-trip time, with a minimum of 100 ms. Set the election timeout to ten times that interval.',
   field: 'heartbeatInterval',
   references: [references.etcdTuning],
   needs: { rtt: longestRoundTrip },

@@ -14,16 +14,16 @@ export const rule = ruleOnEtcd({
   title: 'initial-cluster does not match the design',
   says: {
     missing:
-      'initial-cluster of “{cluster}” does not list {members}. A member that is missing from its own list does not start.',
+      'The initial-cluster flag for “{cluster}” does not list {members}. A member that is missing from the list will not start.',
     unknown:
-      'initial-cluster of “{cluster}” lists {members}, which the design does not have. They still count for the quorum.',
+      'The initial-cluster flag for “{cluster}” lists members that are not in the design ({members}). They still count towards the quorum size.',
     address:
-      'initial-cluster of “{cluster}” lists {given} for {member}, but that member advertises {own}, so it does not start.',
-    same: 'initial-advertise-peer-urls gives every member of “{cluster}” the same URL {given}. Each member needs its own.',
+      'The initial-cluster flag for “{cluster}” lists {given} for {member}, but that member advertises {own}, so it will not start.',
+    same: 'The initial-advertise-peer-urls flag gives every member of “{cluster}” the same URL, {given}. Each member needs its own URL to be reachable by its peers.',
   },
   why: 'On its first start, a member looks up its own name and peer URL in initial-cluster. All members must have the same list.',
   remedy:
-    'List exactly the members of the design in the flag. With the bundle’s files for etcd, remove the flag.',
+    'Make the flag list exactly the members in the design. If you use the etcd files from the bundle, remove the flag instead.',
   field: 'options',
   brief: { en: 'initial-cluster does not match the etcd members' },
   references: [

@@ -8,13 +8,14 @@ import { ruleOnEtcd } from '../../support/rule-on.ts';
 export const rule = ruleOnEtcd({
   id: 'etcd/installer-placement',
   severity: 'error',
-  title: 'The installer cannot run etcd there',
+  title: 'Installer does not support this etcd layout',
   says: {
-    external: '“{cluster}” is external, but {installer} can use only its own etcd on the masters.',
+    external:
+      '“{cluster}” is external, but {installer} supports only its own etcd, which runs on the masters.',
     alone:
-      'Member “{member}” of the stacked cluster “{cluster}” is on a host without a master. {installer} does not create such members.',
+      'Member “{member}” of the stacked cluster “{cluster}” is on a host that is not a master. {installer} cannot create a member there.',
   },
-  why: 'Talos and k0s start one etcd member with each master. Talos also refuses the flag that points an API server to another etcd.',
+  why: 'Talos and k0s start one etcd member on each master. Talos also rejects the flag that points an API server to a different etcd cluster.',
   remedy: 'Put each etcd member on a master, or choose another installer.',
   brief: { en: '{installer} runs etcd only on its masters' },
   references: [

@@ -9,7 +9,7 @@ export const rule = ruleOnEtcd({
   says: {
     old: '“{cluster}” runs etcd {version}, but kubeadm {kubernetes} requires {least} or later.',
   },
-  why: 'kubeadm first checks the version of every external etcd endpoint. If one is too old, it stops with the preflight error ExternalEtcdVersion.',
+  why: 'kubeadm first checks the version of every external etcd endpoint. If any is too old, kubeadm fails with the preflight error ExternalEtcdVersion.',
   remedy: 'Use the newest patch release of etcd 3.5 or later.',
   field: 'version',
   brief: { en: 'etcd {version} is too old for kubeadm {kubernetes}' },

@@ -8,7 +8,7 @@ export const rule = ruleOnEtcd({
   severity: 'error',
   title: 'etcd cannot listen on a host name',
   says: {
-    name: '“{cluster}” is set to listen on {url} ({option}). etcd can listen only on IP addresses, so it does not start.',
+    name: '“{cluster}” is set to listen on {url} ({option}). etcd can listen only on IP addresses, so it will not start.',
   },
   why: 'etcd rejects a host name or an empty host with “expected IP in URL for binding”. The only name it accepts is localhost.',
   remedy: 'Use IP addresses in listen URLs. Host names are fine in advertised URLs.',

@@ -11,11 +11,11 @@ export const rule = ruleOnEtcd({
   title: 'etcd spans regions',
   says: {
     regions:
-      'The voters of “{cluster}” are in {count} regions ({regions}), so every write waits for the latency between them.',
+      'The voting members of “{cluster}” are in {count} regions ({regions}), so cross-region latency slows down every write.',
   },
-  why: 'A write completes only when a majority has it on disk. Every write and every leader election therefore takes a round trip between regions.',
+  why: 'A write completes only when a majority of the members have it on disk. Every write and every leader election therefore takes a round trip between regions.',
   remedy:
-    'Keep all voters in one region, spread across its zones. Use a separate cluster for another region.',
+    'Keep all voting members in one region, spread across its zones. Run a separate cluster in each additional region.',
   references: [
     references.etcdFaqRegions,
     'etcd, Hardware recommendations, Network: https://etcd.io/docs/v3.6/op-guide/hardware/',

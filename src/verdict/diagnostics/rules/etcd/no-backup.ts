@@ -11,14 +11,15 @@ export const rule = ruleOnEtcd({
   unlessUnknown: 'backup',
   title: 'No etcd backup',
   says: {
-    none: '“{cluster}” has no backup target. If its data is lost or damaged, only a backup brings the cluster back.',
+    none: '“{cluster}” has no backup target. Without a backup, you cannot recover the cluster if its data is lost or corrupted.',
     local:
-      '“{cluster}” has no backup target. By default, {installer} saves snapshots only on the masters, so they are lost with them.',
+      '“{cluster}” has no backup target. By default, {installer} keeps snapshots only on the masters, so losing the masters loses the snapshots too.',
     member:
-      'The backup target of “{cluster}” is on “{host}”, which runs a member. The snapshots are lost with that host.',
+      'The backup target for “{cluster}” is on “{host}”, which runs an etcd member. If that host is lost, so are the snapshots.',
   },
-  why: 'One remaining member can rebuild the cluster. But if all members are lost or their data is damaged, only a snapshot on another host helps.',
-  remedy: 'Set a backup target: a host, bucket or share outside the members. Test the restore.',
+  why: 'You can rebuild the cluster from one surviving member. If all members are lost or their data is corrupted, you need a snapshot that is stored elsewhere.',
+  remedy:
+    'Set a backup target (a host, bucket or file share) that is not on an etcd member, and test a restore.',
   references: [
     'etcd, Design of runtime reconfiguration, "Permanent loss of quorum requires new cluster": https://etcd.io/docs/v3.6/op-guide/runtime-reconf-design/',
     'etcd, Disaster recovery: https://etcd.io/docs/v3.6/op-guide/recovery/',

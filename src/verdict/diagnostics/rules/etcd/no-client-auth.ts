@@ -16,7 +16,7 @@ export const rule = ruleOnEtcd({
   says: {
     off: '“{cluster}” has {options} turned off, so anyone on the network can control the cluster.',
   },
-  why: 'TLS alone only encrypts the traffic. Certificates from the etcd CA decide who can read, write or join as a member.',
+  why: 'TLS alone only encrypts the traffic. To control who can read, write or join as a member, etcd must also require certificates from the etcd CA.',
   remedy: 'Set both flags to true, as the bundle does.',
   field: 'options',
   references: [references.etcdSecurity],

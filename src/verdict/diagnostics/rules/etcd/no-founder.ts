@@ -4,13 +4,13 @@ import { ruleOnEtcd } from '../../support/rule-on.ts';
 export const rule = ruleOnEtcd({
   id: 'etcd/no-founder',
   severity: 'warning',
-  title: 'Servers that may not form one cluster',
+  title: 'Servers may not form a single cluster',
   says: {
-    none: 'In the imported files, no server founds etcd for all others. New servers with these files do not form one cluster.',
+    none: 'In the imported files, no server initialises etcd for all the others to join. New servers installed with these files will not form a single cluster.',
   },
-  why: 'Without cluster-init, the first server of k3s uses SQLite, and no other server can join it. Each server that joins no other starts its own cluster.',
+  why: 'Without cluster-init, the first k3s server uses SQLite, and other servers cannot join it. Any server that is not configured to join another one starts its own cluster.',
   remedy:
-    'If the cluster runs, import its nodes too. Otherwise set “server” on all but the first, which needs “cluster-init” in k3s.',
+    'If the cluster is already running, also import the output of “kubectl get nodes”. Otherwise, set “server” on every server except the first. With k3s, also set “cluster-init” on the first.',
   references: ['k3s documentation, "High Availability Embedded Etcd"', 'k3os issue 378'],
   wrong: (_, { design }) => isUnknown(design.topology, 'founder'),
   fix: null,

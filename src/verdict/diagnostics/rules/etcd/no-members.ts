@@ -13,10 +13,11 @@ export const rule = ruleOnDesign({
   says: {
     noCluster:
       'The design has {masters} {masters|master|masters} but no etcd member to store the cluster state.',
-    noVoter: 'The etcd cluster “{cluster}” has no voting member.',
+    noVoter: 'The etcd cluster “{cluster}” has no voting member, so it can never reach quorum.',
   },
-  why: 'Kubernetes stores all its state in etcd. Without a voter, there is no quorum and no API.',
-  remedy: 'Put an etcd member on each of three masters, or draw an external cluster of three.',
+  why: 'Kubernetes stores all its state in etcd. Without a voting member, etcd has no quorum and the API is unavailable.',
+  remedy:
+    'Put an etcd member on each of three masters, or add an external etcd cluster with three members.',
   weakPoint: 'setting',
   references: [references.kubeadmTopology, references.etcdFaqTolerance],
   wrong: (index) => {

@@ -7,9 +7,9 @@ export const rule = ruleOnEtcdHost({
   title: 'No clock sync on an etcd host',
   says: {
     drifts:
-      '“{host}” runs etcd but has no clock sync. Certificates, leases and logs depend on the clock.',
+      '“{host}” runs etcd but does not synchronise its clock. Certificates, leases and logs all depend on accurate time.',
   },
-  why: 'Clock drift makes certificates look expired or not yet valid, and logs from several members cannot be put in order.',
+  why: 'Clock drift makes certificates look expired or not yet valid, and makes it impossible to put logs from different members in order.',
   remedy: 'Run an NTP client, such as chrony, on every etcd host.',
   field: 'timeSync',
   references: ['Certificates and logs use the clock of the host'],

@@ -25,7 +25,7 @@ export const rule = ruleOnEtcd({
     plain:
       '“{cluster}” uses plain HTTP in {options}, so anyone who can reach the port can read every Secret and write data.',
   },
-  why: 'etcd stores all Secrets and permissions, and only certificates protect it. Over plain HTTP it does not ask for one, not even on loopback.',
+  why: 'etcd stores all Secrets and permissions, and only certificates protect it. Over plain HTTP, etcd does not ask for a certificate, even on the loopback interface.',
   remedy: 'Use https:// in every client and peer URL.',
   field: 'options',
   references: [references.etcdSecurity],

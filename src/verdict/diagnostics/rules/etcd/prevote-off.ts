@@ -12,9 +12,9 @@ export const rule = ruleOnEtcd({
   severity: 'warning',
   title: 'Pre-vote is off',
   says: {
-    off: '“{cluster}” has pre-vote turned off. A member that was disconnected forces a new election when it returns.',
+    off: '“{cluster}” has pre-vote turned off. A disconnected member will force a new election when it reconnects.',
   },
-  why: 'A disconnected member keeps raising its term. Without pre-vote, the others must accept that term when it returns, and writes stop for an election.',
+  why: 'A disconnected member keeps increasing its Raft term. Without pre-vote, the other members must accept that term when it reconnects, and writes stall while they elect a leader.',
   remedy: 'Turn pre-vote on.',
   field: 'options',
   references: [

@@ -12,7 +12,7 @@ export const rule = ruleOnEtcd({
       '“{cluster}” has no quota set. When its database reaches the default of {size} GiB, the API becomes read-only.',
   },
   why: 'When the database reaches the quota, etcd raises the NOSPACE alarm and rejects writes until you free space manually. Busy clusters outgrow the default.',
-  remedy: 'Set the quota to 8 GiB, or to what fits in the hosts’ memory.',
+  remedy: 'Set the quota to 8 GiB, or less if the hosts do not have enough memory for that.',
   folds: 'installation',
   field: 'quotaBackendBytes',
   references: ['etcd, Maintenance, "Space quota": https://etcd.io/docs/v3.6/op-guide/maintenance/'],

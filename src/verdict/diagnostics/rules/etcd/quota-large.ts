@@ -16,9 +16,10 @@ export const rule = ruleOnEtcd({
   thresholds,
   title: 'etcd quota above 8 GiB',
   says: {
-    large: 'The database of “{cluster}” can grow to {size} GiB. etcd recommends at most 8 GiB.',
+    large:
+      'The “{cluster}” database can grow to {size} GiB, which is above the recommended maximum of 8 GiB for etcd.',
   },
-  why: 'The whole database must fit in every member’s memory. etcd recommends at most 8 GiB. Above that it starts, but logs a warning.',
+  why: 'The whole database must fit in every member’s memory, and the recommended maximum is 8 GiB. With a larger quota, etcd still starts but logs a warning.',
   remedy: 'Set the quota to 8 GiB, and compact and defragment regularly.',
   field: 'quotaBackendBytes',
   references: [

@@ -15,13 +15,13 @@ export const rule = ruleOnEtcd({
   title: 'Removed etcd flag',
   says: {
     stops:
-      '“{cluster}” sets {options}, which etcd {version} no longer supports. kubeadm still passes it on, and etcd exits.',
+      '“{cluster}” sets {options}, which etcd {version} no longer supports. kubeadm still passes the flag to etcd, which then fails to start.',
     ignored:
       '“{cluster}” sets {options}, which etcd {version} no longer supports. etcd logs a warning and ignores it.',
   },
-  why: 'etcd 3.6 removed the v2 API and its proxy. 3.7 removed the old discovery service and all “experimental” flags. Settings made with them have no effect.',
+  why: 'etcd 3.6 removed the v2 API and its proxy. etcd 3.7 removed the old discovery service and all “experimental” flags. Settings that use the removed flags have no effect.',
   remedy:
-    'Use the flag’s new name from etcd 3.6, or its feature gate. Remove flags that have neither.',
+    'Replace the flag with its new name in etcd 3.6, or with its feature gate. If it has neither, remove it.',
   field: 'options',
   references: [
     references.etcdUpgrade36,

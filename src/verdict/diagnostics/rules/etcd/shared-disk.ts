@@ -8,7 +8,7 @@ export const rule = ruleOnEtcdHost({
     shared:
       'etcd on “{host}” shares its disk with the operating system, images and logs, which can delay its writes.',
   },
-  why: 'Image pulls and log writes fill the disk queue, and etcd’s writes wait in it. Slow writes can cost the cluster its leader.',
+  why: 'Image pulls and log writes fill the disk queue, so etcd’s writes have to wait. Slow writes can cause the cluster to lose its leader.',
   remedy: 'Put the etcd data on a dedicated disk.',
   folds: 'installation',
   field: 'etcdDisk',

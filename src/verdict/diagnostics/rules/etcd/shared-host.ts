@@ -15,11 +15,12 @@ export const rule = ruleOnDesign({
   severity: 'error',
   title: 'Several etcd members on one host',
   says: {
-    shared: 'If host “{host}” fails, {count} of {voters} etcd voters are lost ({members}).',
+    shared:
+      'If host “{host}” fails, etcd loses {count} of its {voters} voting members at once ({members}).',
     critical:
-      'If host “{host}” fails, {count} of {voters} etcd voters are lost ({members}), and with them the quorum.',
+      'If host “{host}” fails, etcd loses quorum, because {count} of its {voters} voting members run there ({members}).',
   },
-  why: 'Members on the same host fail together, so they count as one for failure tolerance.',
+  why: 'Members on the same host fail together, so they count as one for fault tolerance.',
   remedy: 'Put each etcd member on its own host.',
   weakPoint: 'setting',
   references: [references.etcdFaqTolerance, references.kubeadmTopology],

@@ -33,7 +33,7 @@ ruleTester(rule, {
   ],
   invalid: [
     {
-      name: 'a hard disk',
+      name: 'a spinning disk',
       topology: withHostDisk({ disk: 'hdd' }),
       diagnostics: [{ messageId: 'hdd', severity: 'warning', targets: ['host-e1', 'e1'] }],
       fix: 'suggestion',

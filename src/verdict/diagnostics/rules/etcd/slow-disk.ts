@@ -4,7 +4,7 @@ const thresholds = {
   fsync: {
     value: 10,
     unit: 'ms',
-    about: { en: '99th percentile of fdatasync on a voter’s disk' },
+    about: { en: '99th percentile fdatasync latency on a voting member’s disk' },
   },
 } as const;
 
@@ -15,17 +15,17 @@ export const rule = ruleOnEtcdHost({
   title: 'Disk too slow for etcd',
   says: {
     slow: 'fdatasync on “{host}” takes up to {time} ms (99th percentile). etcd needs less than {most} ms.',
-    hdd: 'etcd on “{host}” writes to a hard disk, which is too slow for its write-ahead log.',
+    hdd: 'etcd on “{host}” writes to a spinning disk (HDD), which is too slow for its write-ahead log.',
   },
-  why: 'etcd confirms a write only when a majority has it on disk. A leader with a slow disk misses heartbeats and loses its role, and all requests wait for the next one.',
+  why: 'etcd confirms a write only when a majority of the members have it on disk. A leader with a slow disk misses heartbeats and loses leadership, and all requests wait until a new leader is elected.',
   remedy:
-    'Put the etcd data on an SSD, and measure the disk with fio, using fdatasync after each write.',
+    'Put the etcd data on an SSD, and benchmark the disk with fio, using fdatasync after each write.',
   field: 'disk',
   // A write that takes longer than a heartbeat can cost the leader its role without any failure.
   holdsIf: ({ data, targets: [, member] }, { clusterOfMember }) => {
     const cluster = clusterOfMember.get(member?.id ?? '');
     return cluster && Number(data['time']) > cluster.heartbeatInterval
-      ? { en: 'etcd keeps its leader despite the slow disk of “{host}”' }
+      ? { en: 'etcd keeps its leader despite the slow disk on “{host}”' }
       : undefined;
   },
   references: [

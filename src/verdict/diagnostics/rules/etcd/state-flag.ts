@@ -9,10 +9,11 @@ export const rule = ruleOnEtcd({
   title: 'Wrong initial-cluster-state',
   says: {
     existing:
-      'The members of “{cluster}” are set to join an existing cluster, but no cluster exists yet, so none of them starts.',
-    joiner: '{members} will join “{cluster}” later, but are set to create a new cluster.',
+      'The members of “{cluster}” are set to join an existing cluster, but no cluster exists yet, so none of them will start.',
+    joiner:
+      '{members} must join “{cluster}” after it is created, but initial-cluster-state is set to create a new cluster, so joining will fail.',
   },
-  why: 'The first members start with “new”, and members that join a running cluster with “existing”. One value for all of them is wrong for some.',
+  why: 'Members that create the cluster need “new”, and members that join it later need “existing”. If all members get the same value, it is wrong for some of them.',
   remedy:
     'Remove the flag. The bundle or the installer sets it for each member. If the cluster already exists, enter its running version.',
   field: 'options',

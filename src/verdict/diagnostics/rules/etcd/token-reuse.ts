@@ -19,11 +19,11 @@ export const rule = ruleOnDesign({
   title: 'etcd cluster token not unique',
   says: {
     default:
-      '“{cluster}” uses the default token {token}. Members of two clusters with this token could mix.',
+      '“{cluster}” uses the default token {token}. If another cluster uses it too, members could join the wrong cluster.',
     shared:
       '{clusters} have the same token {token}, so members of one could join the other by mistake.',
   },
-  why: 'etcd derives cluster and member IDs from the token. With the same token and address, an old member is mistaken for one in the new cluster.',
+  why: 'etcd derives cluster and member IDs from the token. An old member with the same token and address is mistaken for a member of the new cluster.',
   remedy: 'Remove the token. The bundle generates one from the members of each cluster.',
   field: 'options',
   references: [

@@ -10,7 +10,7 @@ const thresholds = {
    */
   members: {
     value: 7,
-    about: { en: 'voters: this many give a note, more a warning' },
+    about: { en: 'number of voting members that triggers a note (any more trigger a warning)' },
   },
 } as const;
 
@@ -25,12 +25,13 @@ export const rule = ruleOnEtcd({
   title: 'Too many etcd members',
   says: {
     tooMany:
-      '“{cluster}” has {count} voters, and every write waits for a majority of them. Five are enough to tolerate two failures.',
+      '“{cluster}” has {count} voting members, and every write waits for a majority of them. Five are enough to tolerate two failures.',
     seven:
-      '“{cluster}” has seven voters, the recommended maximum. Five are usual and tolerate two failures.',
+      '“{cluster}” has seven voting members, the recommended maximum. The usual choice is five, which tolerates two failures with faster writes.',
   },
-  why: 'More voters slow down every write and mean more hosts to maintain. Beyond five, there is little to gain.',
-  remedy: 'Keep five voters, spread so that no failure domain holds more than two.',
+  why: 'More voting members slow down every write and mean more hosts to maintain. Beyond five, there is little to gain.',
+  remedy:
+    'Keep five voting members, and spread them so that no failure domain holds more than two.',
   references: [references.etcdFaqSize],
   wrong: (cluster, { index }) => {
     const count = votersOf(index, cluster).length;

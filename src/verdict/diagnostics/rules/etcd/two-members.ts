@@ -14,13 +14,13 @@ export const rule = ruleOnEtcd({
   reportsMissingPart: true,
   title: 'Only two etcd members',
   says: {
-    two: 'The etcd cluster “{cluster}” has two voters. Both must be up, so it fails more often than a single member.',
+    two: 'The etcd cluster “{cluster}” has two voting members. Both must be up, so it fails more often than a single-member cluster.',
     learner:
-      'The etcd cluster “{cluster}” has two voters, and both must be up. A learner does not vote.',
+      'The etcd cluster “{cluster}” has two voting members, so it loses quorum if either one fails. Learners do not vote.',
   },
-  why: 'Two members need a quorum of two, so no failure is tolerated, and there are twice as many members that can fail.',
+  why: 'A two-member cluster needs both members for quorum. Like a single member, it cannot tolerate any failure, but it has twice as many members that can fail.',
   remedy:
-    'Add a third member on a small host elsewhere. With only two hosts, run one member with snapshots, and accept a restore by hand.',
+    'Add a third member on a small host in another location. If you have only two hosts, run a single member, take snapshots, and be prepared to restore manually.',
   remedies: { learner: 'Promote the learner when it has caught up.' },
   explains: { losses: ['no-quorum'] },
   weakPoint: 'hosts',

@@ -15,10 +15,10 @@ export const rule = ruleOnEtcd({
   title: 'etcd members spread unevenly across zones',
   says: {
     unbalanced:
-      'Zone “{zone}” holds {count} of {voters} voters of “{cluster}”, but only {tolerance} may fail. An even spread across {zones} zones is possible.',
+      'Zone “{zone}” holds {count} of the {voters} voting members of “{cluster}”, which can tolerate losing only {tolerance}. If that zone fails, etcd loses quorum. The members could be spread evenly across {zones} zones.',
   },
-  why: 'With three or more zones, etcd survives the loss of any zone if no zone holds more voters than it tolerates losing.',
-  remedy: 'Move members from the fullest zone to the emptiest.',
+  why: 'With three or more zones, etcd survives the loss of any one zone, as long as no zone holds more voting members than etcd can afford to lose.',
+  remedy: 'Move members from the zone that has the most to the zone that has the fewest.',
   weakPoint: 'hosts',
   references: [references.etcdFaqTolerance, references.multipleZones],
   wrong: (cluster, { index }) => {

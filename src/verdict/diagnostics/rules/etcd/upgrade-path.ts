@@ -23,15 +23,15 @@ export const rule = ruleOnEtcd({
   title: 'etcd upgrade skips a version',
   says: {
     skips:
-      '“{cluster}” runs etcd {running} and is planned for {version}, but etcd must be upgraded one minor version at a time.',
+      'The design upgrades “{cluster}” from etcd {running} to {version}, but etcd must be upgraded one minor version at a time.',
     patch:
-      '“{cluster}” runs etcd {running} and is planned for {version}. If upgraded from before {least}, members may become learners, or removed ones may return.',
+      'The design upgrades “{cluster}” from etcd {running} to {version}. Upgrading from a release older than {least} can turn voting members into learners or bring back removed members.',
     kubeadm:
-      'kubeadm upgrades “{cluster}” from etcd {running} to {version}, but etcd’s guide asks for {least} or later first. Try it on a test cluster.',
+      'kubeadm upgrades “{cluster}” directly from etcd {running} to {version}, but the etcd upgrade guide requires {least} or later as the starting version.',
   },
-  why: 'Older 3.5 patch releases store the member list twice. The two copies can differ, and 3.6 reads the other one. Older 3.6 patch releases may not work alongside 3.7.',
+  why: 'Older 3.5 patch releases keep two copies of the member list, which can differ, and 3.6 switches to reading the other copy. Older 3.6 patch releases may not work alongside 3.7.',
   remedy:
-    'Upgrade to the latest patch release of each minor version in turn, one member at a time. Wait until all are healthy each time.',
+    'Upgrade to the latest patch release of each minor version in turn, one member at a time. After each member, wait until all are healthy. If kubeadm skips a required patch release, try the upgrade on a test cluster first.',
   field: 'runningVersion',
   references: [
     references.etcdUpgrade36,

@@ -17,22 +17,23 @@ export const rule = ruleOnDesign({
   title: 'A host is a single point of failure',
   says: {
     'no-endpoint': {
-      en: 'Host “{host}” is a single point of failure. Without it, clients reach no load balancer or VIP.',
+      en: 'Host “{host}” is a single point of failure. If it fails, clients cannot reach any load balancer or VIP.',
     },
     'no-quorum': {
-      en: 'Host “{host}” is a single point of failure. Without it, etcd has no quorum.',
+      en: 'Host “{host}” is a single point of failure. If it fails, etcd loses quorum.',
     },
     'no-control-plane': {
-      en: 'Host “{host}” is a single point of failure. Without it, clients reach no working master.',
+      en: 'Host “{host}” is a single point of failure. If it fails, clients cannot reach a working master.',
     },
     partial: { en: 'If host “{host}” fails, some API requests keep failing.' },
   } satisfies Record<ApiLoss, Localized>,
-  why: 'A highly available control plane keeps running when any one host stops, whether by accident or for maintenance.',
-  remedy: 'Make sure that another host can take over each role of this host.',
+  why: 'A highly available control plane keeps running when any one host goes down, whether unexpectedly or for maintenance.',
+  remedy: 'Make sure that each of this host’s roles can fail over to another host.',
   remedies: {
-    'no-endpoint': 'Make the API endpoint use a load balancer or VIP holder on another host, too.',
+    'no-endpoint':
+      'Add a second host to the API endpoint, either as a load balancer or to take over the VIP.',
     'no-quorum': 'Keep more than half of the etcd voters on other hosts.',
-    'no-control-plane': 'Connect the API endpoint to a master that works without this host.',
+    'no-control-plane': 'Connect the API endpoint to a master that does not depend on this host.',
     partial: 'Use a health check that takes a failed target out of the pool.',
   },
   weakPoint: 'hosts',

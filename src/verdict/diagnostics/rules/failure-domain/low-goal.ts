@@ -7,11 +7,11 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 export const rule = ruleOnDesign({
   id: 'failure-domain/low-goal',
   severity: 'info',
-  title: 'The goal demands nothing',
+  title: 'The goal requires no failure tolerance',
   says: {
-    low: 'The design survives the loss of a host, but its goal is “No failure”. A change that breaks it would still pass the check.',
+    low: 'The design survives the loss of a host, but its goal is “No failure”. A change that removes this redundancy would still pass the check.',
   },
-  why: 'With this goal, a fatal loss is no error. Warnings for production, such as that of a missing backup, are off too.',
+  why: 'With this goal, a single point of failure is not an error. Production warnings, such as the one for missing backups, are also turned off.',
   remedy: 'Set “Must survive” to “Any one host” or higher.',
   references: [references.model],
   wrong: (_, { design, verdict }) => {

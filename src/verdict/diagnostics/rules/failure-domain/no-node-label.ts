@@ -8,11 +8,11 @@ export const rule = ruleOnDesign({
   title: 'Location without a node label',
   says: {
     missing:
-      'The design has no unique node label for {names}, so Kubernetes cannot spread pods by {count|this location|these locations}.',
+      'The design does not have a unique node label for {names}, so Kubernetes cannot use {count|this location|these locations} to spread pods.',
   },
-  why: 'Kubernetes knows zones and regions only from the labels of its nodes. A name gives no label if it has no Latin letters, or if another name gives the same one.',
+  why: 'Kubernetes identifies zones and regions only by node labels. Quorate cannot derive a label from a name that has no Latin letters, or that would produce the same label as another name.',
   remedy:
-    'Enter a label for each under “Hosts”, or set its `nodeLabel`. If running nodes have a label already, enter that one.',
+    'Enter a label for each location under “Hosts”, or set its `nodeLabel`. If existing nodes already have a label, enter that one.',
   field: 'nodeLabel',
   references: [references.multipleZones],
   wrong: (index) => {

@@ -12,7 +12,7 @@ export const rule = ruleOnDesign({
   title: 'Missing round-trip time between regions',
   says: {
     unknown:
-      'Masters or etcd members are in several regions ({regions}), but the round-trip time between them is not set.',
+      'Masters or etcd members are in several regions ({regions}), but the round-trip time between the regions is not set. The etcd timeouts cannot be checked without it.',
   },
   why: 'Latency determines etcd’s timeouts, and whether the API is usable at all. Without a value, neither can be checked.',
   remedy:

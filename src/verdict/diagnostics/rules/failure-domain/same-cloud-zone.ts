@@ -5,11 +5,11 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 export const rule = ruleOnDesign({
   id: 'failure-domain/same-cloud-zone',
   severity: 'error',
-  title: 'Several zones are one zone of the cloud',
+  title: 'Several zones map to the same cloud zone',
   says: {
-    same: '{names} have the same name at the provider, {label}, so they fail together.',
+    same: '{names} all map to the provider’s zone {label}, so they fail together.',
   },
-  why: 'In a cloud, a zone’s node label is the provider’s name of that zone. The verdict counts each zone of the design as a separate one.',
+  why: 'In a cloud, a zone’s node label is the provider’s name for that zone. The verdict assumes that each zone in the design fails independently.',
   remedy: 'Enter the real name of each zone under “Hosts”, or move their hosts into one zone.',
   field: 'nodeLabel',
   references: [references.multipleZones],

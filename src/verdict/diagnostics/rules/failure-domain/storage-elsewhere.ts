@@ -11,9 +11,9 @@ export const rule = ruleOnDesign({
   title: 'Hosts have their disks in another zone',
   says: {
     elsewhere:
-      'The storage “{storage}” is in “{zone}”. If that zone is lost, {hosts} {count|stops|stop} too, although {count|it runs|they run} elsewhere.',
+      'Storage “{storage}” is in “{zone}”. If that zone is lost, {hosts} {count|goes|go} down too, even though {count|it runs|they run} elsewhere.',
   },
-  why: 'A virtual machine stops with the array that holds its disks, wherever it runs.',
+  why: 'A virtual machine goes down if the array that holds its disks fails, no matter where the machine runs.',
   remedy: 'Give each host local disks, or an array in its own zone.',
   weakPoint: 'setting',
   restatesLoss: true,

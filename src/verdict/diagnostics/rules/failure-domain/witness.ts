@@ -19,7 +19,7 @@ export const rule = ruleOnEtcd({
     master:
       'With one master and its etcd member in “{zone}”, “{cluster}” would survive the loss of either other zone.',
   },
-  why: 'With two zones, one always holds at least half of the voters. A single vote in a third zone breaks the tie.',
+  why: 'With two zones, one of them always holds at least half of the voters. A single voter in a third zone breaks the tie.',
   remedy: 'Put one voter in the third zone, if its latency is low enough.',
   weakPoint: 'hosts',
   folds: 'expected',
@@ -38,7 +38,7 @@ export const rule = ruleOnEtcd({
     };
   },
   fix: (cluster, _, { targets: [zone] }) => ({
-    suggestion: 'Place a voter there',
+    suggestion: 'Place a voter in the third zone',
     edit: (draft) => spreadVotersIntoZone(draft, cluster, zone.id),
   }),
 });

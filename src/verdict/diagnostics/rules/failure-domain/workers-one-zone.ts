@@ -12,7 +12,7 @@ export const rule = ruleOnDesign({
   severity: 'info',
   title: 'All workers in one zone',
   says: {
-    one: 'All workers are in “{zone}”. Losing it stops every workload, even if the API survives.',
+    one: 'All workers are in “{zone}”. Losing it takes every workload down, even if the API stays up.',
   },
   why: 'A control plane that survives the loss of a zone cannot reschedule pods if all workers were in that zone.',
   remedy: 'Spread the workers across the zones, with enough spare capacity to lose one.',

@@ -17,18 +17,18 @@ export const rule = ruleOnDesign({
   title: 'Losing one zone takes the API down',
   says: {
     'no-endpoint': {
-      en: 'If “{zone}” is lost, the API is unreachable, because clients reach no load balancer or VIP.',
+      en: 'If “{zone}” is lost, the API is unreachable, because clients cannot reach any load balancer or VIP.',
     },
-    'no-quorum': { en: 'If “{zone}” is lost, the API stops, because etcd loses its quorum.' },
+    'no-quorum': { en: 'If “{zone}” is lost, the API goes down, because etcd loses quorum.' },
     'no-control-plane': {
-      en: 'If “{zone}” is lost, the API stops, because clients reach no working master.',
+      en: 'If “{zone}” is lost, the API goes down, because clients cannot reach a working master.',
     },
     partial: { en: 'If “{zone}” is lost, some API requests keep failing.' },
     remote: { en: 'If “{zone}” is lost, the API goes down, because {why}.' },
   } satisfies Record<ApiLoss | 'remote', Localized>,
   why: 'Redundancy within one site does not help when a whole zone fails. Workloads keep running, but nothing can be changed or rescheduled.',
   remedy:
-    'Spread the layer that fails (load balancers, masters or etcd) so that the API survives the loss of any zone.',
+    'Spread the affected tier (load balancers, masters or etcd) across zones, so that the API survives the loss of any one zone.',
   remedies: {
     partial: 'Use a health check that takes a failed target out of the pool.',
     remote:

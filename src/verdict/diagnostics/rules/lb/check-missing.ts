@@ -13,9 +13,9 @@ export const rule = ruleOnVip({
     direct:
       'keepalived has no working health check for “{endpoint}”. If kube-apiserver on the VIP holder fails, the VIP stays there and every connection is refused.',
   },
-  why: 'VRRP detects a failed host or keepalived, but not a failed HAProxy or NGINX. Without a check, a failed load balancer keeps the VIP.',
+  why: 'VRRP detects when a host or keepalived fails, but not when HAProxy or NGINX does. Without a health check, a failed load balancer keeps the VIP.',
   remedy:
-    'Make keepalived check the load balancer on its own host. Without a load balancer, check kube-apiserver there.',
+    'Configure keepalived to check the local load balancer. If the host has no load balancer, check the local kube-apiserver instead.',
   weakPoint: 'setting',
   field: 'check',
   references: [references.kubeadmConsiderations, references.keepalivedConf],

@@ -6,13 +6,13 @@ import { findUnknownFact } from '../../../../design/model/provenance/unknown-fac
 export const rule = ruleOnVip({
   id: 'lb/check-not-local',
   severity: 'error',
-  title: 'VIP check does not test its own host',
+  title: 'VIP health check does not test the local host',
   says: {
-    vip: 'The check for “{endpoint}” tests the VIP itself. If the VIP holder fails, the check fails on every host, and none can take over.',
+    vip: 'The health check for “{endpoint}” tests the VIP itself. If the VIP holder fails, the check fails on every host, so no host can take over.',
     apiServer:
-      'The check for “{endpoint}” tests a kube-apiserver instead of the load balancer. The VIP moves when the API is busy, but stays on a failed load balancer.',
+      'The health check for “{endpoint}” tests a kube-apiserver instead of the load balancer. As a result, the VIP fails over when the API is busy, but not when the load balancer fails.',
   },
-  why: 'The check must show whether this host can forward requests. The load balancer itself decides which masters are healthy.',
+  why: 'The health check must show whether the local host can forward requests. Deciding which masters are healthy is the load balancer’s job.',
   remedy: 'Check the local load balancer (/alive on 127.0.0.1:8404).',
   weakPoint: 'setting',
   field: 'check',

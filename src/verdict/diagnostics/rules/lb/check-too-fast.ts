@@ -11,13 +11,13 @@ const MOST_FAILURES = 1_000;
 export const rule = ruleOnFailoverVip({
   id: 'lb/check-too-fast',
   severity: 'warning',
-  title: 'VIP moves before HAProxy reacts',
+  title: 'VIP fails over before HAProxy reacts',
   says: {
-    fast: 'The check for “{endpoint}” fails after {seconds} s, but HAProxy removes a failed master after {haproxy} s. The VIP moves although HAProxy would be enough.',
+    fast: 'The health check for “{endpoint}” fails after {seconds} s, but HAProxy takes {haproxy} s to remove a failed master. The VIP therefore fails over even when HAProxy could handle the failure alone.',
   },
-  why: 'A check that includes the masters must be slower than HAProxy’s own checks. Otherwise every short master failure moves the VIP and breaks all connections.',
+  why: 'A VIP health check that also tests the masters must be slower than HAProxy’s own checks. Otherwise, every brief master outage triggers a VIP failover and breaks all connections.',
   remedy:
-    'Allow more failed checks or use a longer check interval, so that HAProxy reacts before the VIP moves.',
+    'Allow more failed checks or use a longer check interval, so that HAProxy reacts before the VIP fails over.',
   field: 'checkFall',
   references: [
     'openshift/machine-config-operator, pull request 2091: https://github.com/openshift/machine-config-operator/pull/2091',
@@ -36,7 +36,7 @@ export const rule = ruleOnFailoverVip({
     const checkFall = Math.floor(haproxyDetectionTime(vip) / vip.settings.checkInterval) + 1;
     return (
       checkFall <= MOST_FAILURES && {
-        safe: 'Move the VIP after {checkFall} failed {checkFall|check|checks}',
+        safe: 'Fail over after {checkFall} failed {checkFall|check|checks}',
         data: { checkFall },
         patch: { checkFall },
       }

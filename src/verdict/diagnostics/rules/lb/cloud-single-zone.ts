@@ -9,11 +9,12 @@ export const rule = ruleOnCloudBalancer({
   severity: 'warning',
   title: 'Cloud load balancer in one zone',
   says: {
-    oneZone: '“{endpoint}” has nodes only in {zone}, but the masters are in {zones}.',
+    oneZone:
+      '“{endpoint}” runs only in {zone}, but the masters are in {zones}. If {zone} is lost, clients cannot reach any master through this load balancer.',
   },
-  why: 'If the load balancer’s zone fails, the API fails too, whatever the masters in other zones do. Providers also promise less: AWS 99.9% in one zone, 99.99% in several.',
+  why: 'If the load balancer’s zone fails, the API is unreachable, even if masters in other zones are healthy. Providers also offer a lower SLA: AWS commits to 99.9% in one zone and 99.99% across several.',
   remedy:
-    'Extend the load balancer to every zone that has a master. If your provider cannot do that, use a DNS name for the masters instead.',
+    'Extend the load balancer to every zone that has a master. If your provider does not support that, use a DNS name that points to the masters instead.',
   weakPoint: 'setting',
   restatesLoss: true,
   references: ['AWS, Elastic Load Balancing Service Level Agreement, 25 July 2022'],

@@ -9,16 +9,16 @@ export const rule = ruleOnExternalBalancer({
   title: 'Load balancer address bound to one site',
   says: {
     stays:
-      'The address of “{endpoint}” cannot leave {site}. Clients never reach its devices in other sites.',
+      'The address of “{endpoint}” cannot fail over from {site} to another site, so clients can never reach the devices in other sites.',
     address:
-      '“{endpoint}” fails over by DNS, but has the fixed address {address}. Clients of that address reach only {site}.',
+      '“{endpoint}” fails over via DNS, but has the fixed address {address}. Clients that use this address can reach only {site}.',
     unknown:
-      'The design does not say how the address of “{endpoint}” moves. If it cannot leave {site}, clients lose the API with that site.',
+      'The design does not specify how the address of “{endpoint}” fails over between sites. If it is tied to {site}, clients lose API access when that site is lost.',
   },
-  why: 'Routers send an address to one site. A device elsewhere takes over only with a stretched subnet, a new route, or a new DNS answer.',
+  why: 'Routers send the traffic for an address to a single site. A device in another site can take over only through a stretched subnet, a route change or a DNS update.',
   remedy:
-    'Ask the network team for a failover between the sites, and enter it at the load balancer. Otherwise use a DNS name.',
-  remedies: { address: 'Enter the DNS name of the load balancer as its address.' },
+    'Ask the network team to set up failover between the sites, then set “Failover between sites” on the load balancer. If that is not possible, use a DNS name.',
+  remedies: { address: 'Enter the load balancer’s DNS name as its address.' },
   references: [references.kubeadmHa],
   wrong: lacksSiteFailover,
   fix: null,

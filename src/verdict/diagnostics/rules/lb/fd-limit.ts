@@ -21,9 +21,9 @@ export const rule = ruleOnLoadBalancer({
   title: 'Open file limit too low',
   says: {
     haproxy:
-      '“{loadBalancer}” may open {files} files but needs {needed} for {connections} connections. HAProxy does not start.',
+      '“{loadBalancer}” has an open file limit of {files}, but needs {needed} for {connections} connections. HAProxy will not start.',
     nginx:
-      '“{loadBalancer}” may open {files} files but needs {needed} for {connections} connections. NGINX rejects clients before it reaches its connection limit.',
+      '“{loadBalancer}” has an open file limit of {files}, but needs {needed} for {connections} connections. NGINX will reject clients before it reaches its connection limit.',
   },
   why: 'Each connection needs two file descriptors, one per side. HAProxy raises its limit at startup, and exits if it cannot.',
   remedy: 'Raise the service’s open file limit (LimitNOFILE), or allow fewer connections.',

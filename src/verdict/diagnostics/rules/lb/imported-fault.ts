@@ -10,9 +10,9 @@ export const rule = ruleOnFaults({
   severity: 'error',
   title: 'Problems in imported files',
   says: faultTexts,
-  why: 'An import found this in the files of the running cluster. Exported files do not have the problem, but the hosts do until you change them.',
+  why: 'This problem was found in the files imported from the existing cluster. The exported files do not have it, but it remains on the hosts until you fix it there.',
   remedy:
-    'Correct the cause on the hosts. Then mark the problem as corrected, or import the files again.',
+    'Fix the cause on the hosts. Then mark the problem as corrected, or import the files again.',
   explains: { losses: ['partial'], says: 'masters-unchecked' },
   holdsIf: ({ messageId, targets: [{ id }] }, index) => {
     const { endpoint } = index.topology.cluster;

@@ -10,9 +10,9 @@ export const rule = ruleOnEndpoint({
     lease:
       '“{endpoint}” depends on a lease in the Kubernetes API. Without etcd quorum, no master holds the VIP, and even stale reads fail.',
     election:
-      '{installer} elects the holder of “{endpoint}” in etcd. Without etcd quorum, no master holds the VIP, and even stale reads fail.',
+      '{installer} uses etcd to elect the master that holds “{endpoint}”. Without etcd quorum, no master holds the VIP, and even stale reads fail.',
   },
-  why: 'kube-vip elects the VIP holder through a Kubernetes Lease, and Talos through etcd. keepalived elects it between the hosts, and keeps the VIP when etcd is down.',
+  why: 'kube-vip elects the VIP holder through a Kubernetes Lease, and Talos does so through etcd. With keepalived, the hosts elect the holder among themselves, so the VIP stays up when etcd is down.',
   remedy:
     'This is expected. Keep direct access to one master (its own address and an admin kubeconfig), in case quorum is lost.',
   folds: 'expected',

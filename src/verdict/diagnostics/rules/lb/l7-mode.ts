@@ -7,7 +7,7 @@ export const rule = ruleOnLoadBalancer({
   severity: 'error',
   title: 'Load balancer terminates TLS',
   says: {
-    http: '“{loadBalancer}” is in HTTP mode. Client certificates do not reach kube-apiserver, so kubelets, controllers and administrators cannot log in.',
+    http: '“{loadBalancer}” is in HTTP mode. Client certificates do not reach kube-apiserver, so kubelets, controllers and administrators cannot authenticate.',
   },
   why: 'Kubernetes identifies its clients by their certificates, which only the server that terminates TLS can see. haproxy -c accepts HTTP mode without a warning.',
   remedy: 'Use TCP mode.',

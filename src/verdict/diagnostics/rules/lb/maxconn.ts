@@ -17,7 +17,7 @@ const thresholds = {
   },
   reserve: {
     value: 2,
-    about: { en: 'Multiplier, for reconnects while old connections linger' },
+    about: { en: 'Multiplier that allows for reconnects while old connections are still open' },
   },
 } as const;
 
@@ -29,8 +29,8 @@ export const rule = ruleOnLoadBalancer({
   says: {
     few: '“{loadBalancer}” allows {connections} connections, but {nodes} nodes may need {needed}. Above the limit, kubelets have to wait.',
   },
-  why: 'One load balancer carries the connections of all nodes, and twice as many when all reconnect. Connections above the limit wait in a queue, which looks like an outage to the node.',
-  remedy: 'Raise the connection limit, and the service’s open file limit with it.',
+  why: 'One load balancer carries the connections from all nodes, and twice as many when they all reconnect. Connections above the limit wait in a queue, which looks like an outage to the node.',
+  remedy: 'Raise both the connection limit and the service’s open file limit.',
   field: 'maxConnections',
   references: [
     'Quorate’s estimate: five connections for each node and 200 for other clients, doubled',

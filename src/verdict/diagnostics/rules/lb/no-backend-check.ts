@@ -22,11 +22,11 @@ export const rule = ruleOnFailoverVip({
   title: 'VIP can stay on an isolated load balancer',
   says: {
     routed:
-      '“{endpoint}” and the masters are in different subnets. A load balancer that loses the masters keeps the VIP, because the check only tests that it is running.',
+      '“{endpoint}” and the masters are in different subnets. A load balancer that can no longer reach the masters keeps the VIP, because the health check only tests that it is running.',
   },
-  why: 'With a router in between, a load balancer can lose the masters but still reach the other load balancers. If the check tests only its process, the VIP stays there.',
+  why: 'With a router in between, a load balancer can lose its connection to the masters but still reach the other load balancers. If the health check tests only the local process, the VIP does not fail over.',
   remedy:
-    'Make the check also test that a master is reachable (/ready on 127.0.0.1:8405), more slowly than HAProxy’s own checks.',
+    'Make the health check also test that a master is reachable (/ready on 127.0.0.1:8405). It must react more slowly than HAProxy’s own checks.',
   field: 'check',
   references: ['Quorate, simulation of a cut between load balancers and masters'],
   wrong: ({ endpoint, settings, members }, { index }) =>
@@ -38,7 +38,7 @@ export const rule = ruleOnFailoverVip({
     const checkFall = Math.max(settings.checkFall, Math.min(enough, 1_000));
     return {
       suggestion:
-        'Also check for a reachable master, and move the VIP after {checkFall} failed {checkFall|check|checks}',
+        'Also check for a reachable master, and fail over after {checkFall} failed {checkFall|check|checks}',
       data: { checkFall },
       patch: { check: 'backends', checkFall },
     };

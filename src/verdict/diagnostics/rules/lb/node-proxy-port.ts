@@ -9,10 +9,10 @@ export const rule = ruleOnNodeProxy({
   title: 'Proxy and masters use different ports',
   says: {
     differ:
-      '“{endpoint}” listens on port {port} of each worker, and the masters on {masters}. kubeadm gives all nodes one port, so the exported proxy uses {masters}.',
+      '“{endpoint}” listens on port {port} on each worker, but the masters listen on {masters}. kubeadm configures the same port for all nodes, so the exported proxy uses {masters} instead.',
   },
-  why: 'controlPlaneEndpoint has only one port. Workers find their proxy there, and each master its own API server.',
-  remedy: 'Use the port of the API servers for the proxy.',
+  why: 'controlPlaneEndpoint has only one port. Workers use it to reach their local proxy, and each master uses it to reach its own API server.',
+  remedy: 'Set the proxy to the same port as the API servers.',
   references: [references.kubeadmHa],
   wrong: ({ id, port }, { index }) => {
     const { apiServerPort } = index.topology.cluster;

@@ -5,7 +5,7 @@ const thresholds = {
   heartbeat: {
     value: 10,
     unit: 's',
-    about: { en: 'Time after which the kubelet gives up a heartbeat' },
+    about: { en: 'Timeout for a kubelet heartbeat' },
   },
 } as const;
 
@@ -15,9 +15,9 @@ export const rule = ruleOnNodeProxy({
   thresholds,
   title: 'Proxy waits too long for a failed master',
   says: {
-    slow: '“{endpoint}” waits {seconds} s for a master that does not respond. The kubelet gives up its heartbeat before another master is tried.',
+    slow: '“{endpoint}” waits {seconds} s for a master that does not respond. The kubelet’s heartbeat times out before the proxy tries another master.',
   },
-  why: 'Nodes whose heartbeats fail become NotReady, and Kubernetes moves their pods, although other masters work.',
+  why: 'Nodes whose heartbeats fail become NotReady, and Kubernetes evicts their pods, even though other masters are healthy.',
   remedy: 'Set a connection timeout of a few seconds.',
   references: [
     'Kubernetes, KubeletConfiguration, nodeStatusUpdateFrequency: 10 s, which is also the timeout of a heartbeat (cmd/kubelet/app/server.go)',

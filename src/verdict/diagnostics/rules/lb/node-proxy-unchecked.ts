@@ -9,13 +9,13 @@ import { ruleOnNodeProxy } from '../../support/rule-on.ts';
 export const rule = ruleOnNodeProxy({
   id: 'lb/node-proxy-unchecked',
   severity: 'warning',
-  title: 'Proxy on each node without health check',
+  title: 'Node-local proxy has no health check',
   says: {
     unchecked:
-      '“{endpoint}” does not check the masters. While one does not respond, new connections keep waiting up to {seconds} s for it.',
+      '“{endpoint}” does not run health checks on the masters. While a master is unresponsive, new connections are still sent to it and wait up to {seconds} s.',
   },
-  why: 'With a health check, HAProxy stops using a failed master after some seconds, and connections no longer wait for it.',
-  remedy: 'Turn on the health check of HAProxy.',
+  why: 'With a health check, HAProxy stops using a failed master after a few seconds, and connections no longer wait for it.',
+  remedy: 'Turn on HAProxy’s health check.',
   explains: { losses: ['partial'], ifRunning: true },
   references: ['HAProxy configuration manual, “check” and “option redispatch”'],
   wrong: (endpoint, { index }) => {

@@ -23,13 +23,13 @@ export const rule = ruleOnDesign({
   reportsMissingPart: true,
   title: 'No load balancer',
   says: {
-    none: 'The {masters} masters have no load balancer, so each client depends on a single one.',
+    none: 'The {masters} masters have no load balancer, so each client depends on a single master.',
     builtIn:
-      'The {masters} masters have no load balancer. The nodes use the proxy of {installer}, but new nodes and kubectl depend on a single master.',
+      'The {masters} masters have no load balancer. Existing nodes use the proxy built into {installer}, but new nodes and kubectl depend on a single master.',
   },
-  why: 'kubelets and kubectl use a single address. Extra masters help only if something behind that address picks a working one.',
+  why: 'kubelets and kubectl use a single address. Extra masters help only if something behind that address routes requests to a healthy master.',
   remedy:
-    'Use two load balancers with a VIP or a DNS name, kube-vip, or a load balancer that others run.',
+    'Use two load balancers with a VIP or DNS name, kube-vip, or an externally managed load balancer.',
   explains: { losses: ['no-control-plane'] },
   weakPoint: 'setting',
   restatesLoss: true,

@@ -13,12 +13,12 @@ export const rule = ruleOnLoadBalancer({
   title: 'Port conflict on a host',
   says: {
     clash:
-      '“{loadBalancer}” listens on port {port} on host “{host}”, which {listener} already uses.',
+      '“{loadBalancer}” is set to listen on port {port} on host “{host}”, but {listener} already uses that port, so one of them will fail to start.',
   },
-  why: 'Both bind to all addresses of the host, so the second one to start fails with “Address already in use”. haproxy -c does not detect this.',
+  why: 'Both processes bind to all of the host’s addresses, so the second one to start fails with “Address already in use”. haproxy -c does not detect this.',
   remedy:
     'On masters, use another port for the load balancer, such as 8443, and use that port for the API endpoint.',
-  brief: { en: 'two programs on one host use port {port}' },
+  brief: { en: 'two processes on one host use port {port}' },
   field: 'port',
   references: [
     references.kubeadmConsiderations,

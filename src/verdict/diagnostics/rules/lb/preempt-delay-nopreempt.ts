@@ -8,12 +8,12 @@ export const rule = ruleOnVip({
   title: 'Preempt delay has no effect',
   says: {
     nopreempt:
-      '“{endpoint}” has a preempt delay of {delay} s, but no host takes the VIP back, so keepalived ignores the delay.',
+      '“{endpoint}” has a preempt delay of {delay} s, but preemption is off, so keepalived ignores the delay.',
     master:
       '“{endpoint}” has a preempt delay of {delay} s, but starts as MASTER, so keepalived ignores the delay.',
   },
-  why: 'preempt_delay works only on a host that starts as BACKUP and preempts.',
-  remedy: 'Remove the delay, or make the first host start as BACKUP and preempt.',
+  why: 'preempt_delay works only on a host that starts as BACKUP and has preemption turned on.',
+  remedy: 'Remove the delay, or start the first host as BACKUP with preemption turned on.',
   field: 'preemptDelay',
   references: [
     references.keepalivedConf,

@@ -7,7 +7,7 @@ import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
 const thresholds = {
   owner: {
     value: priorityLimits.owner,
-    about: { en: 'Priority of the owner of an address' },
+    about: { en: 'Priority reserved for the address owner' },
   },
   highest: { value: priorityLimits.highest, about: { en: 'Highest recommended priority' } },
 } as const;
@@ -23,11 +23,11 @@ export const rule = ruleOnLoadBalancer({
   title: 'Invalid VRRP priority',
   says: {
     owner:
-      '“{loadBalancer}” has priority 255, which is reserved for the address owner. Its check script cannot lower it.',
+      '“{loadBalancer}” has priority 255, which is reserved for the address owner. A failed health check cannot lower this priority.',
     range:
-      '“{loadBalancer}” has priority {priority}. For a VIP that can move, keepalived accepts only 1 to 254.',
+      '“{loadBalancer}” has priority {priority}. For a VIP that can fail over, keepalived accepts only 1 to 254.',
   },
-  why: 'VRRP reserves 255 for a router that owns the address. It never gives the address up, and keepalived ignores nopreempt. Values that do not fit in one byte are rejected.',
+  why: 'VRRP reserves 255 for the router that owns the address. That router never gives up the address, and keepalived ignores nopreempt on it. Values that do not fit in one byte are rejected.',
   remedy: 'Use priorities from 1 to 250.',
   field: 'priority',
   references: [references.vrrp, references.keepalivedConf],

@@ -10,16 +10,16 @@ export const rule = ruleOnDesign({
   title: 'API server rejects health checks',
   says: {
     probes:
-      'The API servers reject requests without credentials (anonymous-auth=false). kubeadm’s probes have none, so the kubelet keeps restarting the API servers.',
+      'The API servers reject requests without credentials (anonymous-auth=false). kubeadm’s probes do not send any, so the kubelet keeps restarting the API servers.',
     installer:
-      '“{loadBalancer}” checks /readyz, but {installer} answers 401 without credentials. Every master counts as down.',
-    flag: '“{loadBalancer}” checks /readyz, but the API servers answer 401 without credentials (anonymous-auth=false). Every master counts as down.',
+      '“{loadBalancer}” checks /readyz, but {installer} returns 401 to requests without credentials, so every master is marked as down.',
+    flag: '“{loadBalancer}” checks /readyz, but the API servers return 401 to requests without credentials (anonymous-auth=false), so every master is marked as down.',
     unsure:
-      '“{loadBalancer}” checks /readyz. It is not known whether the API servers answer that without credentials. If not, every master counts as down.',
+      '“{loadBalancer}” checks /readyz, but it is not known whether the API servers allow that without credentials. If they do not, every master is marked as down.',
   },
-  why: 'Health checks send no credentials. An AuthenticationConfiguration can limit anonymous access to certain paths.',
+  why: 'Health checks do not send credentials. An AuthenticationConfiguration can limit anonymous access to specific paths.',
   remedy:
-    'With kubeadm, remove the flag, or allow only the health checks and cluster-info. With other installers, use a TCP check.',
+    'With kubeadm, remove the anonymous-auth flag, or allow anonymous access only to the health endpoints and cluster-info. With other installers, use a TCP check.',
   field: 'apiServerOptions',
   references: [
     'Kubernetes, Authenticating, "Anonymous authenticator configuration": https://kubernetes.io/docs/reference/access-authn-authz/authentication/',

@@ -5,13 +5,13 @@ import { ruleOnVip } from '../../support/rule-on.ts';
 export const rule = ruleOnVip({
   id: 'lb/script-user',
   severity: 'error',
-  title: 'VIP check user may not exist',
+  title: 'VIP health check user may not exist',
   says: {
-    user: 'The check for “{endpoint}” runs as “{user}”, which the bundle does not create. If that user is missing, keepalived silently drops the check.',
+    user: 'The health check for “{endpoint}” runs as the user “{user}”, which the bundle does not create. If that user is missing, keepalived silently drops the check.',
   },
-  why: 'If keepalived cannot find the user, it drops the script but starts anyway. The VIP then never leaves a failed load balancer.',
+  why: 'If keepalived cannot find the user, it drops the check script but starts anyway. The VIP then does not fail over when the load balancer fails.',
   remedy:
-    'Run the check as root. It only connects to 127.0.0.1, and only root can change it. If your hosts have the user, waive the problem.',
+    'Run the check as root. The script only connects to 127.0.0.1, and only root can modify it. If the user exists on your hosts, waive this problem.',
   field: 'checkUser',
   references: [
     references.keepalivedConf,

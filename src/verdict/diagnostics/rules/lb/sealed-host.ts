@@ -9,16 +9,16 @@ export const rule = ruleOnLoadBalancer({
   title: 'Load balancer on a node without a shell',
   says: {
     sealed:
-      '“{loadBalancer}” is on a node of {installer}, which has no shell and no packages. The exported files cannot be installed there.',
+      '“{loadBalancer}” is on a {installer} node, which has no shell or package manager. The exported files cannot be installed there.',
   },
-  why: 'Talos runs only its own services and containers. The files for HAProxy, NGINX and keepalived need systemd.',
-  remedy: 'Put the load balancers on their own hosts, or use the VIP that Talos has built in.',
-  brief: { en: 'a node of {installer} cannot run a load balancer' },
+  why: 'Talos runs only its own services and containers. The exported HAProxy, NGINX and keepalived files need systemd.',
+  remedy: 'Put the load balancers on dedicated hosts, or use the VIP built into Talos.',
+  brief: { en: '{installer} nodes cannot run a load balancer' },
   references: ['Talos, README: https://github.com/siderolabs/talos'],
   wrong: balancerOnImmutableNode,
   fix: (_, { index }) =>
     apiEndpointOf(index)?.kind === 'vip' && {
-      suggestion: 'Use the VIP of Talos instead',
+      suggestion: 'Use the Talos VIP instead',
       edit: (draft) => switchLoadBalancing(draft, 'kubeVip'),
     },
 });

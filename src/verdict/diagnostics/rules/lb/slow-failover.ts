@@ -28,10 +28,11 @@ export const rule = ruleOnFailoverVip({
   says: {
     silence: 'If the host that holds “{endpoint}” fails, the VIP is down for up to {seconds} s.',
     check:
-      'If the load balancer on the VIP holder fails, “{endpoint}” stays there for up to {seconds} s.',
+      'If the load balancer on the VIP holder fails, “{endpoint}” takes up to {seconds} s to fail over.',
   },
-  why: 'The API is unreachable until the VIP has moved. A failed host costs three advertisement intervals and the skew time, a failed load balancer several checks and the move itself.',
-  remedy: 'Advertise every second, and fail over after three failed checks, two seconds apart.',
+  why: 'The API is unreachable until the VIP has failed over. After a host failure, that takes three advertisement intervals plus the skew time. After a load balancer failure, it takes several failed checks plus the failover itself.',
+  remedy:
+    'Send VRRP advertisements every second, run the health check every two seconds, and fail over after three failed checks.',
   folds: 'installation',
   references: [
     'RFC 9568, section 6.1 (Active_Down_Interval)',

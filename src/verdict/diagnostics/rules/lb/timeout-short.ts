@@ -23,10 +23,11 @@ export const rule = ruleOnForwarder({
   title: 'Idle timeout too short',
   says: {
     short:
-      '“{loadBalancer}” closes connections that are idle for {seconds} s. This breaks kubectl exec and logs, and quiet watches.',
+      '“{loadBalancer}” closes connections that are idle for {seconds} s. This breaks idle kubectl exec and kubectl logs sessions, and watches that have no recent events.',
   },
-  why: 'API connections stay open for hours and are often idle. The 20 or 35 seconds in many guides break them. Each broken watch causes a new list request, which loads all masters.',
-  remedy: 'Allow several hours. TCP keepalives detect dead peers much sooner.',
+  why: 'API connections stay open for hours and are often idle, so the timeouts of 20 or 35 seconds in many guides break them. Each broken watch causes a new list request, which adds load on all masters.',
+  remedy:
+    'Set the idle timeout to several hours. TCP keepalives will still detect dead peers much sooner.',
   field: 'idleTimeout',
   references: [
     references.kubeadmConsiderations,

@@ -6,9 +6,9 @@ export const rule = ruleOnLoadBalancer({
   severity: 'error',
   title: 'Standby cannot bind to the VIP',
   says: {
-    bind: '“{loadBalancer}” listens only on its VIP. The kernel rejects that on every host that does not hold the VIP, so the standby does not start.',
+    bind: '“{loadBalancer}” listens only on its VIP. The kernel does not let a host bind to a VIP that it does not hold, so the standby will not start.',
   },
-  why: 'A program can bind only to addresses of its own host, unless net.ipv4.ip_nonlocal_bind is set. A standby that is not running cannot take over.',
+  why: 'A process can bind only to local addresses, unless net.ipv4.ip_nonlocal_bind is set. A standby that is not running cannot take over.',
   remedy: 'Allow the host to bind to a VIP held by another host, or listen on all addresses.',
   field: 'bindTo',
   references: [

@@ -8,9 +8,9 @@ export const rule = ruleOnVirtualIp({
   title: 'VIP in a DHCP range',
   says: {
     inside:
-      '{address} of “{endpoint}” is in the DHCP range {range}, so DHCP may give it to another host.',
+      '“{endpoint}” uses {address}, which is in the DHCP range {range}, so the DHCP server could assign it to another host.',
   },
-  why: 'The DHCP server does not know about the VIP. If it hands the address out, two hosts respond to it.',
+  why: 'The DHCP server treats the VIP as a free address. If it hands the address out, two hosts respond on it.',
   remedy: 'Exclude the address on the DHCP server, or choose one outside the range.',
   field: 'address',
   references: ['RFC 2131, section 3.1 (a server allocates any address of its pool)'],

@@ -12,9 +12,9 @@ export const rule = ruleOnVirtualIp({
   severity: 'error',
   title: 'Duplicate VIP',
   says: {
-    duplicate: '“{endpoint}” and “{first}” both use {address}.',
+    duplicate: '“{endpoint}” and “{first}” both use {address}, which causes an address conflict.',
   },
-  why: 'Each group elects its own holder, so two hosts respond to ARP for the same address.',
+  why: 'Each group elects its own VIP holder, so two hosts respond to ARP requests for the same address.',
   remedy: 'Give each group its own VIP, or merge the groups.',
   field: 'address',
   references: [references.keepalivedConf, references.vrrp],

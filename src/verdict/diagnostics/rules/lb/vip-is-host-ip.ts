@@ -8,10 +8,10 @@ export const rule = ruleOnVirtualIp({
   severity: 'error',
   title: 'VIP is already a host’s address',
   says: {
-    conflict: '{address} of “{endpoint}” is already the address of host “{host}”.',
+    conflict: '“{endpoint}” uses {address}, which conflicts with the address of host “{host}”.',
   },
-  why: 'As soon as another host holds the VIP, two hosts have the same address, and clients reach either one.',
-  remedy: 'Choose an address that no host has.',
+  why: 'As soon as another host holds the VIP, two hosts have the same address, and clients could reach either one.',
+  remedy: 'Choose a VIP address that is not assigned to any host.',
   field: 'address',
   brief: { en: '{first} and {host} have the same address' },
   references: [references.kubeadmConsiderations, references.keepalivedConf],

@@ -14,7 +14,7 @@ export const rule = ruleOnVirtualIp({
     missing: '“{endpoint}” has no address for clients to use.',
   },
   why: 'Without an address, keepalived and kube-vip have nothing to announce, and clients cannot be configured.',
-  remedy: 'Reserve an address in the members’ subnet and enter it.',
+  remedy: 'Reserve an address in the subnet of the hosts that share the VIP, and enter it.',
   references: [references.kubeadmConsiderations],
   wrong: ({ id }, { design }) =>
     virtualIps(design).some((each) => each.id === id && lacksVipAddress(each)),

@@ -13,23 +13,23 @@ export const rule = ruleOnVirtualIp({
   id: 'lb/vip-subnet',
   asksFront: ['apart', 'vlans'],
   severity: 'error',
-  title: 'VIP outside its members’ subnet',
+  title: 'VIP outside its hosts’ subnet',
   says: {
     outside:
-      '{address} of “{endpoint}” is not in the subnet of {hosts} ({subnet}), so it cannot move there.',
+      '“{endpoint}” uses {address}, which is not on the same subnet as {hosts} ({subnet}), so the VIP cannot fail over there.',
     assumed:
-      '{address} of “{endpoint}” is not in the subnet of {hosts}. No subnet is set, so {subnet} is assumed.',
+      '“{endpoint}” uses {address}, which is not on the same subnet as {hosts}, so the VIP cannot fail over there. This assumes {subnet}, because no subnet is set.',
     apart:
-      'The members of “{endpoint}” are in different subnets. Whatever its address is, it cannot move to {hosts}.',
+      'The hosts that share “{endpoint}” are in different subnets. Whichever address you choose, the VIP cannot fail over to {hosts}.',
     vlans:
-      'The members of “{endpoint}” are on different VLANs ({ids}), so it cannot fail over to {hosts}.',
+      'The hosts that share “{endpoint}” are on different VLANs ({ids}), so the VIP cannot fail over to {hosts}.',
   },
-  why: 'VRRP and gratuitous ARP work only within one layer-2 segment. In another subnet, a host can hold the VIP, but no router sends packets to it.',
+  why: 'VRRP and gratuitous ARP work only within one layer-2 segment. A host in another subnet can hold the VIP, but routers will not send the VIP’s traffic to it.',
   remedy:
-    'Choose an address in the members’ subnet, or enter the correct subnet or prefix length. For BGP, use “Your own load balancer”.',
+    'Choose an address in the hosts’ subnet, or enter the correct subnet or prefix length. For BGP, use “Your own load balancer”.',
   remedies: {
     apart:
-      'Use an endpoint that needs no common subnet: a DNS name, your own load balancer, or a proxy on each node.',
+      'Use an endpoint that does not need a shared subnet: a DNS name, your own load balancer, or a proxy on each node.',
     vlans: 'Put these hosts on one VLAN, or use a DNS name or your own load balancer.',
   },
   field: 'address',

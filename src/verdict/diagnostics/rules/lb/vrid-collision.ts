@@ -19,7 +19,7 @@ export const rule = ruleOnVip({
     unicast:
       '“{endpoint}” and “{first}” share virtual router ID {id}. Only their unicast peer lists keep them apart.',
   },
-  why: 'The ID identifies a VRRP group on its segment. Two groups that share one can disturb each other, and one of them can lose its VIP.',
+  why: 'The ID identifies a VRRP group on its segment. Two groups with the same ID can interfere with each other, and one of them can lose its VIP.',
   remedy: 'Give every VRRP group on a segment its own ID.',
   field: 'virtualRouterId',
   references: [references.keepalivedConf, references.vrrp],

@@ -7,11 +7,11 @@ export const rule = ruleOnVip({
   title: 'VRRP 3 ignores the password',
   says: {
     ignored:
-      '“{endpoint}” has a password but uses VRRP 3, which sends none. keepalived ignores the password.',
+      '“{endpoint}” has a password but uses VRRP 3, which does not support passwords, so keepalived ignores it.',
   },
-  why: 'VRRP 3 sends no password, so it protects nothing.',
+  why: 'VRRP 3 does not send the password, so setting one gives no protection.',
   remedy:
-    'Remove the password. Use unicast peers and firewall rules, or sign the advertisements (auth_hmac since keepalived 2.4).',
+    'Remove the password. Use unicast peers and firewall rules instead, or sign the advertisements (auth_hmac, in keepalived 2.4 or later).',
   field: 'authentication',
   references: [
     references.vrrp,

@@ -9,9 +9,9 @@ export const rule = ruleOnDesign({
   title: 'Firewall between VRRP peers',
   says: {
     blocked:
-      'The firewall for “{domain}” blocks VRRP between {inside} and {outside}, so both would hold “{endpoint}”.',
+      'The firewall for “{domain}” blocks VRRP between {inside} and {outside}, so both sides would hold “{endpoint}” at the same time (split brain).',
   },
-  why: 'A host that receives no advertisements takes the VIP. If a firewall drops VRRP (IP protocol 112), each side does so, and clients reach either one by chance.',
+  why: 'A host that stops receiving VRRP advertisements takes over the VIP. If a firewall drops VRRP (IP protocol 112), both sides take it over, and clients could reach either one.',
   remedy: 'Allow IP protocol 112 between the hosts that share a VIP.',
   references: [
     references.vrrp,

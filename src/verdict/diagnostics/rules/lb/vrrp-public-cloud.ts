@@ -10,15 +10,16 @@ export const rule = ruleOnVirtualIp({
     keepalived:
       '“{endpoint}” needs VRRP and gratuitous ARP, which the {cloud} network does not support.',
     kubeVip: '“{endpoint}” needs gratuitous ARP, which the {cloud} network does not support.',
-    answered: '“{endpoint}” cannot move, because your provider lets no host take over an address.',
+    answered:
+      '“{endpoint}” cannot fail over, because your provider does not allow a host to take over an address.',
   },
-  why: 'Cloud networks deliver packets by the provider’s own records. An address can move only through the provider, for example with its load balancer or a HAVIP.',
+  why: 'Cloud networks deliver packets based on the provider’s own address records. An address can fail over only through a provider service, such as its load balancer or a high-availability VIP (HAVIP).',
   remedy: 'Use the cloud’s own internal load balancer as the endpoint.',
   brief: ({ messageId }) => {
-    if (messageId === 'answered') return { en: 'the provider lets no VIP move' };
+    if (messageId === 'answered') return { en: 'the provider does not allow VIP failover' };
     return messageId === 'keepalived'
-      ? { en: 'keepalived cannot move a VIP in {cloud}' }
-      : { en: 'kube-vip cannot move a VIP in {cloud}' };
+      ? { en: 'a keepalived VIP cannot fail over in {cloud}' }
+      : { en: 'a kube-vip VIP cannot fail over in {cloud}' };
   },
   references: [
     'Azure, Virtual Network FAQ, "Do virtual networks support multicast or broadcast?": https://learn.microsoft.com/azure/virtual-network/virtual-networks-faq',

@@ -9,14 +9,14 @@ import { ruleOnVip } from '../../support/rule-on.ts';
 export const rule = ruleOnVip({
   id: 'lb/vrrp-strict',
   severity: 'error',
-  title: 'vrrp_strict does not work here',
+  title: 'vrrp_strict conflicts with other settings',
   says: {
     unicast:
-      '“{endpoint}” uses strict VRRP with unicast peers. Strict mode does not allow unicast. keepalived -t reports that only since version 2.4.',
-    deaf: '“{endpoint}” uses strict VRRP 2, so the VIP holder drops every packet sent to the VIP.',
-    ipv6: '“{endpoint}” uses strict VRRP with an IPv6 address. keepalived then requires the first address to be link-local.',
+      '“{endpoint}” uses strict VRRP with unicast peers, but strict mode does not allow unicast. Before version 2.4, keepalived -t does not report this conflict.',
+    deaf: '“{endpoint}” uses VRRP 2 in strict mode, so the VIP holder drops every packet sent to the VIP.',
+    ipv6: '“{endpoint}” uses strict VRRP with an IPv6 address. In strict mode, keepalived requires the first address to be link-local.',
   },
-  why: 'Strict mode follows the RFCs to the letter. It allows no unicast. A host that does not own the VIP answers on it only with `accept`, which VRRP 2 does not have.',
+  why: 'Strict mode follows the RFCs to the letter. It does not allow unicast, and a host that is not the address owner responds on the VIP only if `accept` is set, which VRRP 2 does not support.',
   remedy: 'Turn strict mode off.',
   field: 'strict',
   references: [

@@ -13,7 +13,7 @@ export const rule = ruleOnEtcd({
   severity: 'error',
   title: 'Duplicate etcd member name',
   says: {
-    duplicate: 'Two members of “{cluster}” are named “{name}”.',
+    duplicate: 'Two members of “{cluster}” are named “{name}”, so etcd will not start.',
     stacked:
       'Two members of the stacked cluster “{cluster}” are named “{name}”. The installer will name them after their nodes.',
   },
@@ -32,7 +32,7 @@ export const rule = ruleOnEtcd({
     return (
       name !== undefined &&
       !isTaken && {
-        safe: 'Rename the member to {name}, like its host',
+        safe: 'Rename the member to {name} to match its host',
         data: { name },
         patch: { name },
       }

@@ -11,10 +11,11 @@ export const rule = ruleOnDesign({
   severity: 'error',
   title: 'Duplicate backend server name',
   says: {
-    duplicate: 'Masters “{name}” and “{first}” would both be named {server} in “{loadBalancer}”.',
+    duplicate:
+      'Masters “{name}” and “{first}” would both be named {server} in the backend of “{loadBalancer}”. HAProxy rejects duplicate server names.',
   },
   why: 'HAProxy rejects a backend that has two servers with the same name.',
-  remedy: 'Give the masters names that differ in letters and digits.',
+  remedy: 'Give the masters names that differ in their letters or digits, not just in punctuation.',
   field: 'name',
   references: [
     'HAProxy configuration manual, section 5 (server): https://docs.haproxy.org/2.6/configuration.html',

@@ -12,10 +12,10 @@ export const rule = ruleOnHost({
   says: {
     empty: 'A host has no name.',
     invalid:
-      '“{name}” is not a valid host name. Use lower-case letters, digits and hyphens (not first or last), at most {label} between dots and {longest} in total.',
+      '“{name}” is not a valid host name. It can contain only lower-case letters, digits and hyphens (not first or last), with at most {label} characters between dots and {longest} in total.',
   },
   why: 'The host name becomes the node name. With an invalid name, the kubelet cannot register.',
-  remedy: 'Rename the host, both here and on the host itself.',
+  remedy: 'Rename the host, both in the design and on the machine itself.',
   field: 'name',
   brief: { en: '“{name}” is not a valid host name' },
   references: [references.hostNames, references.objectNames],

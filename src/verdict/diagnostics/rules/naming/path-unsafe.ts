@@ -9,12 +9,13 @@ import { ruleOnHost } from '../../support/rule-on.ts';
 export const rule = ruleOnHost({
   id: 'naming/path-unsafe',
   severity: 'error',
-  title: 'Host name is not a safe folder name',
+  title: 'Host name is not a safe directory name',
   says: {
-    escapes: '“{name}” would point outside its folder in the bundle, or break the archive.',
-    device: '“{name}” is a device name on Windows, so its folder cannot be unpacked there.',
+    escapes: '“{name}” would point outside its directory in the bundle, or break the archive.',
+    device:
+      '“{name}” is a reserved device name on Windows, so its directory cannot be extracted there.',
   },
-  why: 'The bundle has one folder per host. A name with path separators or “..” could overwrite files elsewhere.',
+  why: 'The bundle has one directory per host. A name with path separators or “..” could overwrite files elsewhere.',
   remedy: 'Use a plain host name.',
   field: 'name',
   references: [

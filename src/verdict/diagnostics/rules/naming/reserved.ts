@@ -23,8 +23,9 @@ export const rule = ruleOnHost({
   severity: 'warning',
   title: 'Reserved host name',
   says: {
-    reserved: 'On every host, “{name}” already refers to another address.',
-    digits: '“{name}” has only digits and is read as a number or an address.',
+    reserved:
+      '“{name}” is a reserved name that already resolves to a different address on every host.',
+    digits: '“{name}” contains only digits, so it is interpreted as a number or an IP address.',
   },
   why: 'Such a name resolves to the local host, or not at all, so certificates and peers point to the wrong host.',
   remedy: 'Choose another name, such as master-1.',

@@ -16,10 +16,10 @@ export const rule = ruleOnDesign({
   title: 'Duplicate keepalived router_id',
   says: {
     equal:
-      'keepalived on the hosts of “{name}” and “{first}” would use the same router_id, {routerId}.',
+      'keepalived would use the same router_id ({routerId}) on the hosts that run “{name}” and “{first}”, so you could not tell them apart in the logs.',
   },
-  why: 'router_id identifies the host in logs and notification mails. With duplicates, a failover is hard to trace.',
-  remedy: 'Give the hosts names that differ in letters and digits.',
+  why: 'router_id identifies the host in logs and notification emails. Duplicates make a failover hard to trace.',
+  remedy: 'Give the hosts names that differ in their letters or digits, not just in punctuation.',
   folds: 'installation',
   references: [references.keepalivedConf],
   wrong: (index) =>

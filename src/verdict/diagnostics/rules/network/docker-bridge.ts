@@ -11,11 +11,13 @@ export const rule = ruleOnDesign({
   severity: 'info',
   title: 'Overlap with Docker’s bridge network',
   says: {
-    pods: 'Pod network {cidr} overlaps {bridge}, which Docker uses for docker0.',
-    services: 'Service network {cidr} overlaps {bridge}, which Docker uses for docker0.',
-    hosts: 'Host subnet {cidr} overlaps {bridge}, which Docker uses for docker0.',
+    pods: 'Pod network {cidr} overlaps {bridge}, which Docker uses for docker0. Hosts that run Docker may be unable to reach these addresses.',
+    services:
+      'Service network {cidr} overlaps {bridge}, which Docker uses for docker0. Hosts that run Docker may be unable to reach these addresses.',
+    hosts:
+      'Host subnet {cidr} overlaps {bridge}, which Docker uses for docker0. Hosts that run Docker may be unable to reach these addresses.',
   },
-  why: 'Hosts that run Docker, such as build servers and workstations, route this network to their own bridge. They cannot reach the cluster’s addresses in it.',
+  why: 'Hosts that run Docker, such as build servers and workstations, route this network to their own bridge. They cannot reach cluster addresses in that range.',
   remedy: 'Choose another network, or change Docker’s bridge network (bip).',
   folds: 'installation',
   references: ['Docker, dockerd: --bip, default address pools'],

@@ -15,21 +15,21 @@ export const rule = ruleOnDesign({
   says: {
     networks:
       'Pod networks are {pods}, but service networks are {services}. Dual stack needs IPv4 and IPv6 in both.',
-    twice:
-      '{networks} are all {family}. Kubernetes accepts one network, or one for IPv4 and one for IPv6.',
+    twice: '{networks} are all {family}. Kubernetes accepts only one network per IP family.',
     virtualIp:
-      '{address} of “{endpoint}” is {family}, but there is no {family} address on {hosts}.',
+      'The address {address} of “{endpoint}” is {family}, but there is no {family} address on {hosts}, so it cannot be used there.',
     endpoint:
       'The API endpoint {address} is {family}, but there is no {family} address on master host {hosts}.',
     nodes:
-      'Services are {families}, but there is no such address on {hosts}. kube-apiserver cannot advertise itself there.',
+      'Services use {families}, but there is no matching address on {hosts}, so kube-apiserver has no address to advertise there.',
     masters:
-      'Services are {families}, but no master has such an address, so kube-apiserver does not start.',
+      'Services use {families}, but none of the masters has a matching address, so kube-apiserver will not start.',
     installer:
-      'Pods use {family}, but there is no such address on {hosts}. {installer} does not start there.',
+      'Pods use {family}, but there is no {family} address on {hosts}, so {installer} will not start there.',
   },
-  why: 'An address works only on hosts with the same IP family. Kubernetes also rejects service networks in a family that pods or API servers do not have.',
-  remedy: 'Use one family throughout, or give networks, masters and endpoints both.',
+  why: 'A host can use an address only if it is configured for that IP family. Kubernetes also rejects a service network in an IP family that the pods or API servers do not use.',
+  remedy:
+    'Use one IP family throughout, or configure both IPv4 and IPv6 on the networks, masters and endpoints.',
   remedies: { twice: 'Remove all but one of these networks from “Pod CIDR” or “Service CIDR”.' },
   brief: ({ messageId }) => {
     if (messageId === 'twice') return { en: '{networks} are all {family}' };

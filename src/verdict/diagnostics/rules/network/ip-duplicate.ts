@@ -11,8 +11,10 @@ export const rule = ruleOnDesign({
   severity: 'error',
   title: 'Duplicate IP address',
   says: {
-    duplicate: 'Hosts “{first}” and “{host}” both have the address {address}.',
-    balancer: 'Load balancer “{first}” and host “{host}” both have the address {address}.',
+    duplicate:
+      'Hosts “{first}” and “{host}” both have the address {address}, so traffic can reach the wrong one.',
+    balancer:
+      'Load balancer “{first}” and host “{host}” both have the address {address}, so traffic can reach the wrong one.',
   },
   why: 'If two hosts have the same address, either one may respond, and the generated files can point to the wrong one.',
   remedy: 'Give each host its own address.',

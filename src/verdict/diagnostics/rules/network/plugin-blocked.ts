@@ -20,7 +20,7 @@ export const rule = ruleOnDesign({
     blocked:
       'The firewall for “{domain}” blocks {ports}, which {plugin} needs between {from} and {to}.',
   },
-  why: 'The API works without these ports, but pods on different sides of the firewall may not reach each other or the cluster’s DNS.',
+  why: 'The API works without these ports, but pods on opposite sides of the firewall may be unable to reach each other or cluster DNS.',
   remedy: 'Allow the port between all nodes, and add it to the firewall in the design.',
   references: ['RKE2, “Requirements”'],
   wrong: (index, { design }) => {

@@ -13,14 +13,14 @@ const minorOf = (version: string): number => parseRelease(version)?.minor ?? 0;
 export const rule = ruleOnDesign({
   id: 'network/plugin-untested',
   severity: 'info',
-  title: 'Plugin is untested with this Kubernetes',
+  title: 'Plugin untested with this Kubernetes version',
   says: {
     newer:
-      'The bundle installs {plugin} {chart}, which is tested up to Kubernetes {newest}. This design uses {version}.',
+      'The bundle installs {plugin} {chart}, which is tested only up to Kubernetes {newest}. It may not work with {version}, which this design uses.',
   },
-  why: 'A network plugin may work with a newer Kubernetes, but its makers recommend a version that they have tested with it.',
+  why: 'A network plugin may work with a newer Kubernetes version, but its maintainers recommend using a tested combination.',
   remedy:
-    'In the Helm commands, enter a version of the plugin that supports your Kubernetes. Or choose an older Kubernetes.',
+    'In the Helm commands, specify a plugin version that supports your Kubernetes version, or choose an older Kubernetes version.',
   field: 'podNetwork',
   references: ['Calico, “System requirements”', 'Cilium, “Kubernetes Compatibility”'],
   wrong: ({ topology: { cluster } }, { design }) => {

@@ -5,7 +5,7 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 const thresholds = {
   difference: {
     value: mostMaskBits,
-    about: { en: 'bits between the prefix of the pod network and that of a node’s subnet' },
+    about: { en: 'difference in prefix length between the pod network and a node subnet' },
   },
 } as const;
 
@@ -16,9 +16,9 @@ export const rule = ruleOnDesign({
   title: 'Pod network too large for its node subnets',
   says: {
     apart:
-      'Pod network {cidr} and its /{mask} node subnets differ by {bits} bits. kubeadm allows at most {most}.',
+      'The prefix lengths of pod network {cidr} and its /{mask} node subnets differ by {bits} bits. kubeadm allows at most {most}.',
   },
-  why: 'kube-controller-manager keeps one bit per node subnet, so kubeadm rejects networks that would need a huge map.',
+  why: 'kube-controller-manager tracks node subnets in a bitmap, with one bit for each. kubeadm rejects networks that would make this bitmap too large.',
   remedy: 'Use a smaller pod network, or larger node subnets (node-cidr-mask-size).',
   field: 'podSubnets',
   brief: { en: 'the pod network {cidr} is too large' },

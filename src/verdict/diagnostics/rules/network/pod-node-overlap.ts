@@ -7,8 +7,10 @@ export const rule = ruleOnDesign({
   severity: 'error',
   title: 'Pod and host networks overlap',
   says: {
-    subnet: 'Pod network {cidr} and host subnet {subnet} overlap.',
-    hosts: 'Pod network {cidr} contains the addresses of {hosts}.',
+    subnet:
+      'Pod network {cidr} and host subnet {subnet} overlap, so hosts in that range may be unreachable from the nodes.',
+    hosts:
+      'Pod network {cidr} contains the addresses of {hosts}, so nodes may be unable to reach those addresses.',
   },
   why: 'Every node routes the pod network into the overlay, so packets for hosts in that range never leave the node.',
   remedy: 'Choose a pod network that no host, router or other site uses.',

@@ -8,11 +8,12 @@ export const rule = ruleOnDesign({
   severity: 'error',
   title: 'Pod and service networks overlap',
   says: {
-    overlap: 'Pod network {pods} and service network {services} overlap.',
+    overlap:
+      'Pod network {pods} and service network {services} overlap, so some pods may be unreachable.',
   },
   why: 'kube-proxy intercepts traffic to service addresses before it is routed, so a pod with such an address cannot be reached.',
   remedy:
-    'Choose networks that do not overlap before you create the cluster. Changing them later means rebuilding it.',
+    'Choose networks that do not overlap before you create the cluster. Changing them later means rebuilding the cluster.',
   field: 'podSubnets',
   references: [
     'Kubernetes, Cluster Networking: https://kubernetes.io/docs/concepts/cluster-administration/networking/',

@@ -134,7 +134,7 @@ ruleTester(rule, {
 it('does not say that no request arrives if one site lacks the port of the API', () => {
   const design = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').oneSegment();
   const said = printedVerdict(withFirewall(design, 'zone-c', allNeeded.slice(1)).build());
-  expect(said).toMatch(/^A firewall keeps some nodes from the API/);
+  expect(said).toMatch(/^A firewall blocks some nodes from reaching the API/);
 });
 
 function withFirewall(builder: TopologyBuilder, failureDomain: string, allow: string[]) {

@@ -17,7 +17,7 @@ export const rule = ruleOnDesign({
   says: {
     tooLarge: 'Service network {cidr} is too large. kubeadm accepts a /{largest} or smaller.',
   },
-  why: 'Kubernetes stores in etcd which service addresses are used. kubeadm and kube-apiserver reject networks for which this would be too much.',
+  why: 'Kubernetes tracks allocated service addresses in etcd. kubeadm and kube-apiserver reject networks that are too large to track.',
   remedy: 'Choose a smaller service network, such as a /16, or a /112 for IPv6.',
   field: 'serviceSubnets',
   brief: { en: 'the service network {cidr} is too large' },

@@ -7,8 +7,10 @@ export const rule = ruleOnDesign({
   severity: 'error',
   title: 'Service and host networks overlap',
   says: {
-    subnet: 'Service network {cidr} and host subnet {subnet} overlap.',
-    hosts: 'Service network {cidr} contains the addresses of {hosts}.',
+    subnet:
+      'Service network {cidr} and host subnet {subnet} overlap, so hosts in that range may be unreachable from the nodes.',
+    hosts:
+      'Service network {cidr} contains the addresses of {hosts}, so nodes may be unable to reach those addresses.',
   },
   why: 'kube-proxy handles the service network on every node, so a host in that range may be unreachable from all of them.',
   remedy: 'Choose a service network that no host, router or other site uses.',

@@ -16,14 +16,14 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 export const rule = ruleOnDesign({
   id: 'network/service-order',
   severity: 'error',
-  title: 'First service network has the wrong family',
+  title: 'First service network has the wrong IP family',
   says: {
     differs:
-      'The first service network is {family}, but the first address of {hosts} is not. kube-apiserver does not start there.',
+      'The first service network is {family}, but the first address on {hosts} is not, so kube-apiserver will not start there.',
   },
-  why: 'kube-apiserver gives its own Service an address from the first service network. It exits if its advertised address has another family.',
+  why: 'kube-apiserver gives its own Service an address from the first service network. It exits if its advertised address is in a different IP family.',
   remedy:
-    'List the service network of the masters’ family first, or list the address of the other family first on each master.',
+    'Reorder the service networks so that the masters’ IP family comes first, or reorder each master’s addresses to match the first service network.',
   references: [
     references.dualStack,
     'kubernetes/kubernetes, cmd/kube-apiserver/app/options/validation.go: "service IP family … must match public address family"',

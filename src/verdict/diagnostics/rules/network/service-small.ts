@@ -18,7 +18,7 @@ export const rule = ruleOnDesign({
     tooSmall:
       'Service network {cidr} has {count} {count|address|addresses}, but kubeadm requires at least {fewest}.',
   },
-  why: 'The cluster’s DNS service uses the tenth address of the service network, so kubeadm rejects a network without one.',
+  why: 'Cluster DNS uses the tenth address in the service network, so kubeadm rejects a network that is too small to have one.',
   remedy: 'Choose a service network with room for every service, such as a /16.',
   brief: { en: 'the service network {cidr} is too small' },
   references: ['kubernetes/kubernetes, kubeadm constants: MinimumAddressesInServiceSubnet'],

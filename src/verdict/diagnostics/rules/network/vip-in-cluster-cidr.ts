@@ -13,8 +13,9 @@ export const rule = ruleOnVirtualIp({
   severity: 'error',
   title: 'VIP inside a cluster network',
   says: {
-    pods: '{address} of “{endpoint}” is in the pod network {cidr}.',
-    services: '{address} of “{endpoint}” is in the service network {cidr}.',
+    pods: 'The address {address} of “{endpoint}” is in the pod network {cidr}, so nodes cannot use it to reach the API.',
+    services:
+      'The address {address} of “{endpoint}” is in the service network {cidr}, so nodes cannot use it to reach the API.',
   },
   why: 'On every node, kube-proxy or the network plugin handles these addresses, so nodes cannot reach the API through the VIP.',
   remedy: 'Choose an address in the hosts’ subnet, outside the pod and service networks.',

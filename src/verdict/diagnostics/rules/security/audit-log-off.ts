@@ -11,11 +11,11 @@ export const rule = ruleOnDesign({
   since: 'production',
   title: 'No audit log',
   says: {
-    off: 'The design has no audit log. After an incident, nobody can see who changed or read what.',
+    off: 'Audit logging is off in this design. After an incident, you will have no record of who read or changed what.',
   },
-  why: 'kube-apiserver logs requests only with an audit policy. What was not logged cannot be found out later.',
+  why: 'kube-apiserver logs requests only if it has an audit policy. Requests that were not logged cannot be reconstructed later.',
   remedy:
-    'Turn on “Audit log” in the settings. It needs up to 1.1 GB on each master. If the company does not need the log, waive this note.',
+    'Turn on “Audit log” in Settings. It uses up to 1.1 GB on each master. If you do not need an audit trail, waive this note.',
   folds: 'installation',
   field: 'auditLog',
   references: ['Kubernetes, Auditing: https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/'],

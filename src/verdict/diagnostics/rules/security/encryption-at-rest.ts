@@ -7,14 +7,14 @@ export const rule = ruleOnDesign({
   id: 'security/encryption-at-rest',
   severity: 'info',
   since: 'production',
-  title: 'Secrets are not encrypted in etcd',
+  title: 'Secrets are not encrypted at rest',
   says: {
     plain:
-      'The design does not encrypt Secrets. Whoever gets an etcd disk or a backup can read them.',
+      'Secrets are not encrypted at rest in this design. Anyone with access to an etcd disk or backup can read them.',
   },
-  why: 'Without an encryption key, kube-apiserver stores Secrets in etcd in plain text. They are then in every snapshot too.',
+  why: 'Without an encryption key, kube-apiserver stores Secrets in etcd in plain text, so every snapshot contains them in plain text too.',
   remedy:
-    'Turn on “Encrypt Secrets” in the settings. If disks and backups are encrypted, waive this note.',
+    'Turn on “Encrypt Secrets” in Settings. If your disks and backups are already encrypted, waive this note.',
   folds: 'installation',
   field: 'encryptSecrets',
   references: [

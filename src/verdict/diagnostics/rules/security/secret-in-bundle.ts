@@ -33,23 +33,24 @@ export const rule = ruleOnDesign({
   title: 'Secret in the design',
   says: {
     setting:
-      'The config files leave out {names}, because {count|its value is a secret|their values are secrets}.',
+      'The config files omit {names}, because {count|its value is a secret|their values are secrets}.',
     privateKey:
-      'The design contains a private key, at {place}. Exports, links and pictures mask it, but the design file keeps it.',
+      'The design contains a private key at {place}. It is masked in exports, links and images, but anyone with the design file can read it.',
     token:
-      'The design contains a token or secret key, at {place}. Exports, links and pictures mask it, but the design file keeps it.',
+      'The design contains a token or secret key at {place}. It is masked in exports, links and images, but anyone with the design file can read it.',
     certificateKey:
-      'The design contains a kubeadm certificate key, at {place}. Exports, links and pictures mask it, but the design file keeps it.',
+      'The design contains a kubeadm certificate key at {place}. It is masked in exports, links and images, but anyone with the design file can read it.',
     password:
-      'The design contains a password, at {place}. Exports, links and pictures mask it, but the design file keeps it.',
+      'The design contains a password at {place}. It is masked in exports, links and images, but anyone with the design file can read it.',
   },
-  why: 'Everyone who can read a design file, such as in a repository, can read its secrets. Quorate writes none into a config file.',
-  remedy: 'Remove it. If others have had the design file, replace the secret wherever it is used.',
+  why: 'Anyone who can read a design file, for example in a repository, can read the secrets in it. Quorate never writes these secrets to a config file.',
+  remedy:
+    'Remove the secret from the design. If anyone else has had access to the design file, rotate the secret wherever it is used.',
   remedies: {
     setting:
-      'Remove it, or use a flag that reads the secret from a file. If you set it on the hosts yourself, waive this problem.',
+      'Remove the setting, or use a flag that reads the secret from a file. If you set it on the hosts yourself, waive this problem.',
   },
-  brief: { en: 'The config files leave out a setting with a secret' },
+  brief: { en: 'The config files omit a setting that contains a secret' },
   references: [
     'kubeadm init, "Uploading control-plane certificates to the cluster": https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init/',
     'Kubernetes, Authenticating with Bootstrap Tokens: https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/',

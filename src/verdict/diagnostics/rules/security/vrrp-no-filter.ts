@@ -11,7 +11,7 @@ export const rule = ruleOnVip({
   severity: 'warning',
   title: 'Anyone can take over the VIP',
   says: {
-    open: '“{endpoint}” accepts VRRP from every host on its segment. It uses multicast without a password, and the hosts have no firewall rules.',
+    open: 'Any host on the same network segment can take over “{endpoint}”. VRRP uses multicast without a password, and the hosts have no firewall rules.',
   },
   why: 'VRRP 3 has no authentication. Any host that sends advertisements with a higher priority takes over the VIP.',
   remedy: 'Block VRRP from other hosts, or use unicast peers.',

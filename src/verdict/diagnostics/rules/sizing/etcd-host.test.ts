@@ -79,6 +79,6 @@ ruleTester(rule, {
 it('has limits for every number of nodes', () => {
   const { thresholds = {} } = rule;
   expect(Object.values(thresholds).map(({ value }) => value)).toEqual([2, 8, 4, 16, 8, 32, 16, 64]);
-  expect(thresholds['largeMemory']?.about.en).toBe('memory of an etcd host of up to 1000 nodes');
-  expect(thresholds['xLargeCpus']?.about.en).toBe('CPUs of an etcd host of more than 1000 nodes');
+  expect(thresholds['largeMemory']?.about.en).toBe('memory per etcd host, for up to 1000 nodes');
+  expect(thresholds['xLargeCpus']?.about.en).toBe('CPUs per etcd host, for more than 1000 nodes');
 });

@@ -5,7 +5,7 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 const thresholds = {
   nodes: {
     value: 1000,
-    about: { en: 'nodes with events in the main etcd' },
+    about: { en: 'maximum number of nodes with events stored in the main etcd' },
   },
 } as const;
 
@@ -16,11 +16,11 @@ export const rule = ruleOnDesign({
   title: 'Events in the main etcd',
   says: {
     events:
-      'Events from {nodes} nodes are stored in the main etcd. Above {most} nodes, a separate etcd for events takes that load off it.',
+      'Events from {nodes} nodes are stored in the main etcd, where they can slow down other writes. Above {most} nodes, a separate etcd for events is recommended.',
   },
-  why: 'In a large cluster, events are the most frequent and least important writes. In a separate etcd they slow down nothing else.',
+  why: 'In a large cluster, events are the most frequent and least important writes. In a separate etcd, they cannot slow down other writes.',
   remedy:
-    'Run a second etcd for events (kube-apiserver flag etcd-servers-overrides), and set this in the cluster settings.',
+    'Run a second etcd for events (kube-apiserver flag etcd-servers-overrides), and turn on “Separate etcd for events” in the cluster settings.',
   field: 'eventsEtcd',
   references: [
     'Kubernetes, Considerations for large clusters, "etcd storage": https://kubernetes.io/docs/setup/best-practices/cluster-large/',

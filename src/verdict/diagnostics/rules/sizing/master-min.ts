@@ -3,11 +3,11 @@ import { kubeadmLeast } from '../../../../design/graph/hardware.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 const thresholds = {
-  cpus: { value: kubeadmLeast.cpus, about: { en: 'CPUs of a master' } },
+  cpus: { value: kubeadmLeast.cpus, about: { en: 'minimum CPUs per master' } },
   memory: {
     value: kubeadmLeast.memoryMiB,
     unit: 'MiB',
-    about: { en: 'memory of a master' },
+    about: { en: 'minimum memory per master' },
   },
 } as const;
 
@@ -17,11 +17,11 @@ export const rule = ruleOnDesign({
   thresholds,
   title: 'Master below kubeadm’s minimum size',
   says: {
-    cpus: 'Host “{host}” of master “{master}” has {cpus} CPU. kubeadm requires at least {least}.',
+    cpus: 'Master “{master}” runs on host “{host}”, which has {cpus} CPU. kubeadm will fail, because it requires at least {least}.',
     memory:
-      'Host “{host}” of master “{master}” has {memory} GiB of memory. kubeadm requires at least {least} MiB.',
+      'Master “{master}” runs on host “{host}”, which has {memory} GiB of memory. kubeadm will fail, because it requires at least {least} MiB.',
   },
-  why: 'On a master, kubeadm’s preflight checks NumCPU and Mem are errors. init and join stop before they change anything.',
+  why: 'On a master, kubeadm treats a failed NumCPU or Mem preflight check as an error. kubeadm init and kubeadm join exit before they change anything.',
   remedy: 'Give the host at least two CPUs and 2 GiB of memory.',
   field: 'cpus',
   brief: { en: '{host} is too small for a master' },

@@ -13,9 +13,9 @@ export const rule = ruleOnDesign({
   title: 'No headroom after losing a master',
   says: {
     short:
-      'Without “{host}”, the other masters have {left} CPU in total, but the control plane needs {needed}.',
+      'If “{host}” fails, the remaining masters have {left} CPU in total, but the control plane needs {needed}.',
   },
-  why: 'When a master fails, the others take over all its clients at once. If they are too small, one failure takes them all down.',
+  why: 'When a master fails, the others immediately take over all its clients. If they are undersized, one failure can take them all down.',
   remedy: 'Give the masters more CPUs, or add another master.',
   field: 'controlPlaneCpus',
   references: [

@@ -4,7 +4,7 @@ import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
 const thresholds = {
-  nodes: { value: manyNodes, about: { en: 'nodes with a stacked etcd' } },
+  nodes: { value: manyNodes, about: { en: 'maximum number of nodes with stacked etcd' } },
 } as const;
 
 /** Reports nothing if every member has a dedicated disk, which is the other remedy. */
@@ -17,9 +17,9 @@ export const rule = ruleOnEtcd({
     large:
       'With {nodes} nodes, “{cluster}” shares its hosts with busy API servers. Above {most} nodes, consider dedicated etcd hosts, or a dedicated disk for each member.',
   },
-  why: 'API servers use CPU, memory and disk in bursts. When etcd’s writes have to wait, it loses its leader. The larger the cluster, the more often this happens.',
+  why: 'API servers use CPU, memory and disk in bursts. When this delays etcd’s writes, etcd can lose its leader. The larger the cluster, the more often this happens.',
   remedy:
-    'Put etcd on dedicated hosts, or give each member a dedicated disk and set this on its host.',
+    'Put etcd on dedicated hosts, or give each member a dedicated disk and record that in its host’s properties.',
   references: [
     references.kubeadmTopology,
     'etcd, Hardware recommendations, "Disks": https://etcd.io/docs/v3.6/op-guide/hardware/',
