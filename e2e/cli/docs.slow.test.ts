@@ -152,7 +152,7 @@ it('“Write the design as YAML” has a sound file, and commands that enter the
   expect(checks.waivers).toMatchObject([{ reason: 'Only test data' }]);
 });
 
-it('“Import or change a running cluster” imports all, finds drift, and plans a change', () => {
+it('“Import or change an existing cluster” imports all, finds drift, and plans a change', () => {
   expect(followed('running-clusters')).not.toContain('Not confirmed');
   expect(read('change/PLAN.md')).toContain('Restart the control plane');
   expect(read('change/change.sh')).toContain('Restart the control plane');
