@@ -57,7 +57,7 @@ it('raises no alarm for changes that make up for each other', () => {
 
 it('finds changes that are fatal only together', () => {
   const theirs = runCommands(mine, move('host-lb1', 'zone-c'), move('host-lb2', 'zone-c'));
-  const together = expect.stringMatching(/^! Fails if zone-c.*together with others/);
+  const together = expect.stringMatching(/^! Fails if zone-c.*in combination with others/);
   expect(effectTexts(theirs)).toEqual([together, together]);
 });
 

@@ -56,6 +56,6 @@ it('says that the only load balancer gives its address to the VIP', () => {
     'pair',
   );
   expect(effects.map((each) => renderMessage(each, 'en')).join('. ')).toMatch(
-    /Keeps 10\.[\d.]+ lb-1 needs a new address$/,
+    /Keeps 10\.[\d.]+ lb-1 needs a new IP address$/,
   );
 });

@@ -19,7 +19,7 @@ describe('the comparison as Markdown', () => {
     );
     expect(report).toContain('# old compared with new');
     expect(report).toMatch(
-      /“new” is worse in: Zone failures tolerated; API available for reads and writes; .+\./,
+      /“new” is worse on these measures: Zone failures tolerated; API available for reads and writes; .+\./,
     );
     expect(report).toContain('| Zone failures tolerated | any 1 of 3 | 0 of 3 | worse |');
     expect(report).toMatch(

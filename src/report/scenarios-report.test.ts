@@ -40,11 +40,11 @@ describe('scenariosReport', () => {
     );
     expect(text).toContain('## Lost balancer\n\n### 1. proxy on lb-1 fails\n\nThe API serves');
     expect(text).toContain(
-      '- vip: fails over from lb-1 to lb-2 in 4. 6–6.6 s. The check on lb-1 fails 3 times',
+      '- vip: fails over from lb-1 to lb-2 in 4.6–6.6 s. The check on lb-1 fails 3 times',
     );
     expect(text).toContain('### 2. zone-b fails');
     expect(text).toContain('- vip no longer responds.');
-    expect(text).toContain('### 3. proxy on lb-1, zone-b are back');
+    expect(text).toContain('### 3. proxy on lb-1, zone-b recover');
     expect(text).toContain('- vip: lb-1 takes over in 5.6–7.6 s.');
     expect(text).toContain('### 4. zone-a is isolated\n\nFrom zone-a: The API is unavailable');
   });
@@ -104,7 +104,7 @@ describe('the README', () => {
     const readme = (document: Topology): string =>
       buildDesignBundle(document, 'en').files.find(({ path }) => path === 'README.md')?.content ??
       '';
-    expect(readme(saved)).toMatch(/\| Two zones \| 2 \| The API is unavailable: nothing answers/);
+    expect(readme(saved)).toMatch(/\| Two zones \| 2 \| The API is unavailable: nothing responds/);
     expect(readme(saved)).toContain('See `docs/scenarios.md` for a step-by-step account.');
     expect(readme(designWithScenarios())).not.toContain('Scenario');
   });

@@ -190,7 +190,7 @@ const cases: readonly Case[] = [
     goal: { survive: { hosts: 1, zones: 2, hostToo: false }, mostHosts: 15 },
     reason:
       'Three zones can be split into two groups of at most two. The cluster must survive the loss of either group, but only one group can have a majority of the etcd members.',
-    remedies: ['Survive any one zone instead of two'],
+    remedies: ['Survive the loss of any one zone instead of two'],
   },
   {
     asks: 'zones with room for six, one and one hosts, any zone and any two hosts may fail',

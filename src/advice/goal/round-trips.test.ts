@@ -39,7 +39,7 @@ it.each([
   withZoneKind(usualGoal, 'region'),
 ])('invents no round trip between regions: $environment', (goal) => {
   expect(roundTripsOf(goal)).toEqual([]);
-  expect(warningText(goal)).toContain('Enter the round-trip');
+  expect(warningText(goal)).toContain('Enter the round-trip time');
   expect(goalOfDesign(chooseDesigns(goal)[0]!.design).roundTrip).toBeUndefined();
 });
 

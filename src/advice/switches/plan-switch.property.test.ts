@@ -301,7 +301,7 @@ it('keeps what was entered before a switch and after it', async () => {
         expect(said).toContain(back);
         expect(parseTopology(now).ok).toBe(true);
         // The removed hosts are back. If one has lost its address, the option has said so.
-        const outdated = said.find((each) => each.startsWith('Suggests another')) ?? '';
+        const outdated = said.find((each) => each.startsWith('Suggests a new')) ?? '';
         const isChanged = steps.includes('renumber') || steps.includes('reuseAddress');
         // This does not cover which etcd hosts return after a master was dropped: they are fewer.
         const isShrunk = chooser === 'placement' && steps.includes('dropMaster');

@@ -35,7 +35,7 @@ it('suggests returning examples again in the network that was typed since', () =
   user.choose('placement', 'external');
   user.choose('placement', 'stacked');
   for (const at of [1, 2, 3]) setAddress(user, `master-${at}`, `10.9.0.${at}`);
-  expect(user.choose('placement', 'external').join()).toContain('Suggests another');
+  expect(user.choose('placement', 'external').join()).toContain('Suggests a new');
   const [address = ''] = user.design.hosts.at(-1)!.addresses;
   expect([address.startsWith('10.9.0.'), isPlaceholderIn(user.design, address)]).toEqual([
     true,

@@ -79,7 +79,7 @@ it('names the host in the label of “Add another”, and returns its note', () 
   const growth = planAddSimilarHost(user.index, user.index.workers[0]!)!;
   const { command } = withLostHosts(user.index, user.past, growth);
   expect(renderMessage(commandLabel(user.design, command), 'en')).toBe(
-    'Add another oak (brings back elm)',
+    'Add another oak (restores elm)',
   );
   user.edit(command);
   expect(user.design.notes).toMatchObject([{ text: 'has the GPU', on: user.host('elm').id }]);

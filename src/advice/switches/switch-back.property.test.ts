@@ -179,7 +179,7 @@ function brokenPromises({ start, chooser, other, steps }: Tour): string[] | unde
       ([old, host]) =>
         sameValue(old.addresses, host.addresses) ||
         (did('moveSubnet') && numberOf(old) === numberOf(host)) ||
-        said.includes('Suggests another'),
+        said.includes('Suggests a new'),
     ),
     'stays in the present network':
       !did('moveSubnet') || !addressesOf(now).some((each) => each.startsWith('10.0.0.')),

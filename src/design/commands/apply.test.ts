@@ -163,7 +163,7 @@ describe('changing an element', () => {
     expect(refusalText(topology, change({ host: 'gone' }))).toBe(
       'components[0].host: Refers to “gone”, but there is no such host. Add it, or correct the ID.',
     );
-    expect(refusalText(topology, change({ priority: Number.NaN }))).toContain('cannot store');
+    expect(refusalText(topology, change({ priority: Number.NaN }))).toContain('cannot be stored');
   });
 
   it('refuses changes of id and kind', () => {
@@ -252,7 +252,7 @@ describe('connecting', () => {
       'Connect the master directly to the etcd cluster',
     );
     expect(reason(bare, 'master-1', 'master-2')).toContain('Masters do not talk');
-    expect(reason(bare, 'worker-1', 'lb-1')).toContain('need a link');
+    expect(reason(bare, 'worker-1', 'lb-1')).toContain('do not need a link');
     expect(reason(bare, 'kube-vip-1', 'lb-1')).toContain('kube-vip runs on masters');
     expect(reason(bare, 'kube-vip-1', 'master-1')).toContain('already connected');
     expect(reason(bare, 'lb-1', 'lb-1')).toContain('itself');

@@ -58,7 +58,7 @@ describe('share link', () => {
 
   it('is refused if it could not be opened, with its length', () => {
     expect(refusalOf(withDescription(incompressibleText(90_000)))).toMatch(
-      new RegExp(`would be \\d{5} characters long\\. .* ${longestLink}\\. .*file`),
+      new RegExp(`would be \\d{5} characters long, .* ${longestLink} characters\\. .*file`),
     );
   });
 

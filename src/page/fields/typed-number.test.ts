@@ -21,9 +21,9 @@ it.each<[string, NumberLimits, number | null]>([
 });
 
 it.each<[string, NumberLimits, string]>([
-  ['1,500', milliseconds, '1,500 can mean 1500 or 1.5.'],
-  ['1,000', { max: 254 }, '1,000 can mean 1000 or 1.'],
-  ['1.000', {}, '1.000 can mean 1000 or 1.'],
+  ['1,500', milliseconds, '1,500 could mean 1500 or 1.5.'],
+  ['1,000', { max: 254 }, '1,000 could mean 1000 or 1.'],
+  ['1.000', {}, '1.000 could mean 1000 or 1.'],
   ['999', percent, 'Enter a number from 0 to 100.'],
   ...['abc', '0x10', '1,000,000', '1,000.5', 'Infinity', '1e999', '٣'].map(
     (text): [string, NumberLimits, string] => [text, {}, 'Enter a number.'],

@@ -105,7 +105,9 @@ describe('deleting', () => {
   });
 
   it('refuses a service from a setting, but not the rest of the selection', () => {
-    expect(() => removeCommand(withProxy, ['service:http proxy'])).toThrow('comes from a');
+    expect(() => removeCommand(withProxy, ['service:http proxy'])).toThrow(
+      'comes from a cluster setting',
+    );
     const after = edited(withProxy, removeCommand(withProxy, ['service:http proxy', 'host-tools']));
     expect(after.hosts).toHaveLength(2);
   });

@@ -107,7 +107,7 @@ it.each([
       <ConfirmDialog
         open
         title="Delete?"
-        text="Yes, correct gone then."
+        text="It is gone then."
         confirmLabel="Delete"
         cancelLabel="Cancel"
         destructive={destructive}

@@ -33,7 +33,7 @@ describe('TextField', () => {
 
   it.each([
     ['a name', {}, 'off'],
-    ['a host list', { rows: 3, mono: true }, 'off'],
+    ['a list of hosts', { rows: 3, mono: true }, 'off'],
     ['sentences', { rows: 3 }, null],
   ])('tells the keyboard of a tablet whether to capitalise %s', (_, props, wanted) => {
     page = mount(<TextField label="n" value="" onChange={() => {}} {...props} />);

@@ -68,7 +68,7 @@ describe('text for pages', () => {
     const { content, notes } = await docFormats.mermaid.write(stubRenderJob(large));
     expect(content.toString().includes('quorate1:')).toBe(false);
     expect(notes.map((note) => renderMessage(note, 'en')).join()).toContain(
-      'does not include the design',
+      'design is not embedded',
     );
   });
 });

@@ -91,7 +91,9 @@ it("is omitted if the text would exceed Mermaid's limit, with a note", () => {
   const { plain, full } = drawWithAndWithoutDesign(wide, 'cluster');
   expect(full.text).toBe(plain.text);
   expect(full.text.length).toBeLessThanOrEqual(diagramLimits.characters);
-  expect(renderMessage(full.notes.at(-1) ?? { text: { en: '' } }, 'en')).toMatch('The design');
+  expect(renderMessage(full.notes.at(-1) ?? { text: { en: '' } }, 'en')).toMatch(
+    'The design is not embedded',
+  );
 });
 
 it('is not found in long texts that only look like it', () => {

@@ -311,7 +311,7 @@ const failures: Readonly<Record<string, PictureDesign>> = {
     design: stackedBuilder().build(),
     scenario: { failed: ['zone-a', 'zone-b'] },
   },
-  'If the zone': {
+  'an isolated zone': {
     design: stackedBuilder().build(),
     scenario: { failed: [], cuts: [['zone-b']] },
   },

@@ -51,7 +51,7 @@ describe('English texts', () => {
   });
 
   it('have curly quotes', () => {
-    const plain = 'only the plain characters " , and : here';
+    const plain = 'only the plain ASCII characters " , and : here';
     expect(
       violationsOf((text) => ruleFromPattern(/["']/)(text.replace(plain, '')), english),
     ).toEqual([]);
@@ -74,11 +74,11 @@ describe('Chinese texts', () => {
       // Verdicts and drawings in users' pages keep their words.
       'Each worker reaches the masters through its own proxy',
       'the workers reach the API only through',
-      'the workers use “{name}” and not one master',
+      'the workers connect through “{name}” rather than',
       // These quote a word that the user types.
       'Quorate found no hosts with roles',
-      'What does each word mean?',
-      'read a shape differently',
+      'Which role does each value stand for?',
+      'override how a shape is interpreted',
     ];
     const others = chinese.filter(({ key }) => !allowed.some((start) => key.startsWith(start)));
     const otherWord = /\bMaster\b|(?<!Web |\{)\b[Ww]orker\b(?!-)/;

@@ -193,8 +193,8 @@ function expectPlaceholdersFilled(rule: Rule, diagnostic: Diagnostic): void {
   expect(renderMessage({ text, data: diagnostic.data }, 'en')).not.toMatch(miscounted);
 }
 
-/** Finds a plural after 1, for example “1 nodes” or “1 need”. */
-const miscounted = /(?<![\w.,/])1 (?:(?!(?:ms|is|has|was|as|needs)\b)[a-z]+s|are|have|need)\b/;
+/** Finds a plural after 1, for example “1 nodes” or “1 need”, but not after a name like “cp-1”. */
+const miscounted = /(?<![\w.,/-])1 (?:(?!(?:ms|is|has|was|as|needs)\b)[a-z]+s|are|have|need)\b/;
 
 function renderValue(value: MessageValue): string | number {
   return typeof value === 'object' ? renderMessage(verbatim(value), 'en') : value;

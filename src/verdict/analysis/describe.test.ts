@@ -32,11 +32,11 @@ describe('describeState', () => {
       zh: 'API 可正常读写。',
     });
     expect(stateSentences(withExternalEtcd(), 'e1', 'lb1')).toEqual({
-      en: 'The API serves reads and writes, but has no redundancy left: only one load balancer or endpoint, only 2 of 3 etcd voters.',
+      en: 'The API serves reads and writes, but has no redundancy left: only one load balancer or endpoint, only 2 of 3 etcd voters up.',
       zh: 'API 可正常读写，但已无冗余：负载均衡器或入口仅剩一个、3 个 etcd 投票成员中只有 2 个可用。',
     });
     expect(stateSentences(withExternalEtcd(), 'lb1', 'lb2', 'e1', 'e2')).toEqual({
-      en: 'The API is unavailable: nothing answers at the address that clients use; etcd has no quorum (1 of 3 voters is up, 2 needed). Workloads keep running, but nothing can be changed or rescheduled.',
+      en: 'The API is unavailable: nothing responds at the address that clients use; etcd has no quorum (1 of 3 voters is up, 2 needed). Workloads keep running, but nothing can be changed or rescheduled.',
       zh: 'API 不可用：客户端使用的地址无响应；etcd 达不到法定人数，3 个投票成员中有 1 个可用，需要 2 个。运行中的工作负载不受影响，但无法变更或重新调度。',
     });
   });

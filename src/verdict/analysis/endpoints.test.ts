@@ -102,7 +102,7 @@ describe('health checks', () => {
   });
 
   it.each([
-    ['a TCP health check', { healthCheck: 'tcp' } as const],
+    ['a TCP check', { healthCheck: 'tcp' } as const],
     ['NGINX, whatever its check says,', { software: 'nginx', healthCheck: 'readyz' } as const],
   ])('%s keeps a master that lost etcd', (_, patch) => {
     expect(stateAfter(stacked(patch), 'e1')).toMatchObject({ api: 'partial', failingShare: 1 / 3 });

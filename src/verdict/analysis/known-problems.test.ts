@@ -205,7 +205,7 @@ const stuck: readonly Case[] = [
   [
     'the first',
     withBalancerPair().with(toOtherSubnet('10.0.7.1', 'host-lb1')),
-    /share a VLAN\. Otherwise: No request reaches/,
+    /share a VLAN\. Otherwise: The API is unavailable/,
   ],
   [
     'IPv6',
@@ -222,7 +222,11 @@ const stuck: readonly Case[] = [
     topology().stacked(3).kubeVip('10.0.0.100').with(toOtherSubnet('10.0.7.1', 'host-m1')),
     /are on the same subnet\. Otherwise: Fails if master-2 is lost/,
   ],
-  ['a public cloud', withBalancerPair().cluster({ environment: 'aws' }), /move a VIP in AWS\.$/],
+  [
+    'a public cloud',
+    withBalancerPair().cluster({ environment: 'aws' }),
+    /VIP cannot fail over in AWS\.$/,
+  ],
 ];
 
 describe.each([

@@ -16,7 +16,7 @@ const design = topology()
   .workers(1)
   .cloudLoadBalancer('azure', { address: '' })
   .build();
-const waiver = { rule: notExportedRule, severity: 'off', reason: 'Manual install' } as const;
+const waiver = { rule: notExportedRule, severity: 'off', reason: 'By hand' } as const;
 
 const withInstaller = (given: Topology, installer: Topology['cluster']['installer']) => ({
   ...given,

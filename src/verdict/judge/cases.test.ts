@@ -46,7 +46,7 @@ it.each([
     'amber depends',
     /, if master-3 is in a separate zone/,
   ],
-  [3, 'a single point of failure', twoRooms(), 'red fails', /^Fails if zone-a is lost: /],
+  [3, 'a fatal loss', twoRooms(), 'red fails', /^Fails if zone-a is lost: /],
   [3, 'lost requests', behindTcpCheck(), 'amber survives', /Some requests fail if etcd on /],
   [
     3,
@@ -80,7 +80,7 @@ it.each([
     'lost requests beside an accepted loss',
     behindTcpCheck(2).with(accepting('zone-a')),
     'amber fails',
-    /\(accepted\)\. Loses requests if etcd/,
+    /\(risk accepted\)\. Some requests fail if etcd/,
   ],
   [
     3,
@@ -141,7 +141,7 @@ it.each([
     'a version that the installer lacks',
     sound().cluster(lackingVersion),
     'amber survives',
-    /^Cannot be built as designed: Kubespray .* lacks Kubernetes 1\.37\.4$/,
+    /^Cannot be built as designed: Kubespray .* does not support Kubernetes 1\.37\.4$/,
   ],
   [
     5,
@@ -191,7 +191,7 @@ it.each([
     'an accepted zone of RKE2',
     behindTcpCheck(2).cluster({ installer: 'rke2' }).with(accepting('zone-a')),
     'none fails',
-    /\(accepted\)$/,
+    /\(risk accepted\)$/,
   ],
   [
     0,
@@ -220,7 +220,7 @@ it.each([
     'k3s without an endpoint',
     topology().cluster({ installer: 'k3s' }).stacked(3),
     'green survives',
-    /^Survives the loss of any one host for the nodes/,
+    /^Survives the loss of any one host \(nodes fail over/,
   ],
 ])('case %i: %s', (_case, _name, design, look, sentence) => {
   const said = judge(indexTopology(design.build()));

@@ -130,6 +130,8 @@ describe('an external load balancer in two sites', () => {
   });
 
   it('does not believe that DNS moves an IP address', () => {
-    expect(verdictAfter('By DNS (GSLB)')).toMatch(/^Fails if zone-a is lost: f5 needs a DNS name/);
+    expect(verdictAfter('By DNS (GSLB)')).toMatch(
+      /^Fails if zone-a is lost: f5 must be addressed by DNS name/,
+    );
   });
 });

@@ -101,7 +101,7 @@ it('does not take a load balancer that nobody has seen to be redundant', async (
     'kubeadm.yaml': kubeadmConfig('10.0.0.100:6443'),
   });
   expect(text).toBe(
-    'Survives the loss of any one host, if a redundant load balancer answers at 10.0.0.100.',
+    'Survives the loss of any one host, if 10.0.0.100 is served by a redundant load balancer.',
   );
 });
 
@@ -166,6 +166,6 @@ it('says that a proxy on each node serves only the nodes, until kubectl has an e
     'Survives the loss of any one host (nodes fail over, but kubectl and other external clients depend on one master)',
   );
   expect(printedVerdict(runCommands(design, { type: 'add-endpoint', kind: 'dns' }))).not.toContain(
-    'for the nodes',
+    'nodes fail over',
   );
 });

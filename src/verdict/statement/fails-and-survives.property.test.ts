@@ -20,7 +20,7 @@ it('says “Survives” after “Fails” only of another kind of loss', async (
       const fatal = first.startsWith('Fails') && survived !== '' ? ids : [];
       const contradicted = fatal.filter((id) => {
         reached(design);
-        if (index.components.has(id)) return !survived.includes('completely');
+        if (index.components.has(id)) return !survived.includes('complete failure');
         return survived.includes(index.domains.get(id)?.kind ?? 'host');
       });
       expect(contradicted, `${first}. ${survived}`).toEqual([]);

@@ -30,7 +30,7 @@ it.each([
 
 it('says the same in Chinese', () => {
   expect(sentenceOf(template('bad-two-zones-2-1'), 'zh')).toBe(
-    'zone-a 故障时，API 停止服务：3 个 etcd 成员只剩 1 个。能承受任意 1 台主机故障。',
+    'zone-a 故障时，API 停止服务：etcd 失去法定人数（3 个成员只剩 1 个）。能承受任意 1 台主机故障。',
   );
   expect(sentenceOf(template('stacked-3-zones'), 'zh')).toBe(
     '能承受任意 1 台主机或 1 个可用区故障。前提：zone-a 和 zone-b 在同一 VLAN，且 zone-a、zone-b 和 zone-c 之间有独立链路。一个可用区故障期间，再有故障就可能使 API 停止服务。',

@@ -50,7 +50,7 @@ it('names the services of a lost zone, and qualifies where pods start', () => {
   expect(result).toMatch(/^The API stays up/);
   expect(details).toContain('zone-a is lost. Bastion and Harbor are down too.');
   expect(timelines[0]).toContain('Bastion went down with bastion-1. Administrators need');
-  expect(timelines[0]).toContain('start elsewhere. Pods that use images from Harbor start only');
+  expect(timelines[0]).toContain('are rescheduled. Pods that use images from Harbor start only');
 });
 
 it('answers about the service if only its host fails, or the service itself', () => {

@@ -141,7 +141,7 @@ it('specifies only the links of the third zone that a repair adds, and says so',
   expect(repair.cost.map(en)).toContain(
     `Assumes that ${added?.name} has independent links to fra and muc`,
   );
-  expect(en(verdictOf(after).condition)).toMatch(/ fra and muc are linked directly$/);
+  expect(en(verdictOf(after).condition)).toMatch(/ there are direct links between fra and muc$/);
   expect(en(describeNeeds(verdictOf(after)))).toBe(
     `Needs independent links from ${added?.name} to fra and muc`,
   );

@@ -73,7 +73,7 @@ it('keeps stated addresses, skips them and DHCP ranges, and does not follow them
 });
 
 it.each([
-  ['10.20.0.0', '', 'not a network'],
+  ['10.20.0.0', '', 'not a valid network'],
   ['10.20.0.0/24', '10.21.0.1', '10.21.0.1 is not in 10.20.0.0/24.'],
   [
     '10.20.0.0/24',

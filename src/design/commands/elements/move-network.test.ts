@@ -50,10 +50,10 @@ it.each([
 
 it.each([
   ['10.7.0.0/30', /too small for 4 addresses/],
-  ['fd00::/64', /same family/],
+  ['fd00::/64', /same address family/],
   ['10.5.0.0/16', /overlaps 10\.5\.0\.0\/24/],
   ['10.96.4.0/24', /pods or services/],
-  ['10.7.0', /not a network/],
+  ['10.7.0', /not a valid network/],
 ])('refuses %s', (to, reason) => {
   const design = topology()
     .zones(2)
@@ -74,7 +74,7 @@ it.each([
 });
 
 it('names the networks in use if `from` is none of them', () => {
-  expect(() => moved(cluster(), '10.7.0.0/24', '10.1.0.0/24')).toThrow(/use: 10\.0\.0\.0\/24/);
+  expect(() => moved(cluster(), '10.7.0.0/24', '10.1.0.0/24')).toThrow(/are in 10\.0\.0\.0\/24/);
 });
 
 /** Three masters in 10.0.0.0/24, 10.0.1.0/24 and 10.0.2.0/24, which are only assumed. */

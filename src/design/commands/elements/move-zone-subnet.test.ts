@@ -61,9 +61,9 @@ it('gives placeholders to the hosts of a zone that has no addresses', () => {
 
 it.each([
   ['', /^Enter a subnet/],
-  ['10.7.0', /not a network/],
+  ['10.7.0', /not a valid network/],
   ['10.7.0.0/31', /too small for 2 addresses/],
-  ['fd00::/64', /same family/],
+  ['fd00::/64', /same address family/],
   ['10.0.0.0/16', /overlaps 10\.0\.0\.0\/24, which is also in use/],
   ['10.0.0.128/25', /overlaps 10\.0\.0\.0\/24, which is also in use/],
   ['10.96.4.0/24', /pods or services/],

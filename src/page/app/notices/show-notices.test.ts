@@ -45,7 +45,9 @@ it('shows one toast for a repair that deletes a host and later ends an acceptanc
   session.notify('info', repaired);
   await Promise.resolve();
   store.amend([{ type: 'update-settings', part: 'checks', patch: { waivers: [] } }]);
-  expect(texts()).toEqual([['Repaired.', expect.stringContaining('loss of master-1'), 'Undo']]);
+  expect(texts()).toEqual([
+    ['Repaired.', expect.stringContaining('risk of losing master-1'), 'Undo'],
+  ]);
   store.undo();
   expect(texts()).toEqual([]);
 });

@@ -81,7 +81,7 @@ it('asks whether a sketched VIP can move between its zones, and believes either 
     return user;
   });
   expect(yes?.sentence).toBe(
-    'Survives the loss of any one host or zone, if zone-a, zone-b and zone-c have independent links',
+    'Survives the loss of any one host or zone, if there are independent links between zone-a, zone-b and zone-c',
   );
   expect(no?.sentence).toMatch(/^Fails if /);
   expect(no!.reachGreen()).toMatch(green);

@@ -110,14 +110,16 @@ it('exports no second kube-vip, which would share the lease of the first', () =>
 it('numbers the user’s own task after the installation that undoes it', () => {
   const { files } = buildBundle(designs.dns, { language: 'en' });
   expect(files.find(({ path }) => path === 'README.md')?.content).toMatch(
-    /kk create.*\n(?:(?!\d+\. ).*\n)*\d+\. \*\*Your own task.*\/etc\/hosts/,
+    /kk create.*\n(?:(?!\d+\. ).*\n)*\d+\. \*\*Do this manually.*\/etc\/hosts/,
   );
 });
 
 it('names the gap together with lost requests, and keeps a condition of the verdict', () => {
   const verdictOf = (builder: TopologyBuilder): string =>
     say(fullVerdictText(judge(indexTopology(designFor('kubekey', builder)))));
-  expect(verdictOf(nodes().dnsName(['m1', 'm2', 'm3']))).toMatch(/Loses requests.*Cannot be built/);
+  expect(verdictOf(nodes().dnsName(['m1', 'm2', 'm3']))).toMatch(
+    /Some requests fail.*Cannot be built/,
+  );
   const onAws = empty().cluster({ environment: 'aws' }).zones(3).stacked(3).workers(1);
   expect(verdictOf(onAws.cloudLoadBalancer('aws'))).toMatch(/^Cannot be built.*, if each zone/);
 });

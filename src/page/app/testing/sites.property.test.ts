@@ -130,7 +130,7 @@ it('asks for the racks of new devices, and does not count them among any two hos
   const user = await userAfterPasting(['name,role,rack', ...rows].join('\n'));
   user.click(loadBalancingChoices(user.index).find(({ front }) => front === 'external')!);
   expect(user.sentence).toMatch(
-    /^Survives the loss of any two hosts or one rack \(.*\), if the devices/,
+    /^Survives the loss of any two hosts or one rack \(.*\), if the “.*” devices/,
   );
   user.click(user.edits[0]!);
   expect(user.sentence).toBe(

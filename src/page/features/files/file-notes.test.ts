@@ -29,7 +29,7 @@ it('shows the notes of a file, but not those of others', () => {
 
 it('shows the limits of a tool with each of its files', () => {
   const vars = 'tools/kubespray/inventory/group_vars/all/etcd.yml';
-  expect(remarksText(vars, 'limits')).toContain('for Kubespray ignore');
-  expect(remarksText('tools/hosts', 'limits')).not.toContain('for Kubespray ignore');
+  expect(remarksText(vars, 'limits')).toContain('Kubespray files ignore');
+  expect(remarksText('tools/hosts', 'limits')).not.toContain('Kubespray files ignore');
   expect(remarksText('README.md', 'limits')).toBe('');
 });

@@ -67,7 +67,7 @@ it('draws a part of a cluster without a verdict', () => {
 it('says why no request works, and marks what is unusable', () => {
   const design = { ...template('external-5-5-3-zones'), links: [] };
   const { verdict, scene } = caption(design);
-  expect(verdict).toContain('No request reaches');
+  expect(verdict).toContain('The API is unavailable');
   const master = design.components.find(({ kind }) => kind === 'control-plane');
   expect(scene?.shapes.get(master?.id ?? '')?.fate).toBe('unusable');
 });

@@ -59,5 +59,5 @@ it('tells what the downtime leaves out', () => {
   expect(notes(design)).toEqual([expect.stringContaining('They would add {time}')]);
   expect(notes(withoutRegion)).toEqual(['Outages of the entire region are not counted.']);
   expect(notes(templateById('single-master')!.build())[0]).toContain('has no zones');
-  expect(notes(templateById('cloud-3-zones')!.build())[1]).toContain('not measured');
+  expect(notes(templateById('cloud-3-zones')!.build())[1]).toContain('not based on measure');
 });

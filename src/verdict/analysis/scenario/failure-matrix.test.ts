@@ -123,10 +123,10 @@ describe('the table', () => {
     const row = (name: string): string =>
       rows.find((cells) => cells.slice(0, 4).join(' ') === name)?.join(' | ') ?? '';
     expect(rows[0]?.join(' | ')).toBe(
-      'no failure |  |  |  | available | current |  | 2/2 | lb-1 |  | work',
+      'no failure |  |  |  | available | current |  | 2/2 | lb-1 |  | both up',
     );
     expect(row('lb-1 load balancer fails anywhere')).toBe(
-      'lb-1 | load balancer | fails | anywhere | no redundancy | current |  | 2/2 | lb-2 | 2.6–3.6 s | work',
+      'lb-1 | load balancer | fails | anywhere | no redundancy | current |  | 2/2 | lb-2 | 2.6–3.6 s | both up',
     );
     expect(row('etcd-1 etcd member fails anywhere')).toBe(
       'etcd-1 | etcd member | fails | anywhere | unavailable | none | no quorum | 1/2, no quorum | lb-1 |  | both down',

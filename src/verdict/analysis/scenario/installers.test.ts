@@ -16,7 +16,7 @@ it('keeps the nodes of k3s working without the endpoint', () => {
     scenarioJson(designFor(installer).loadBalancers(1, { healthCheck: 'tcp' }), 'host-lb1');
   expect(loseOnlyBalancer('k3s')).toContain('The nodes keep working');
   expect(loseOnlyBalancer('k3s')).not.toContain('NotReady');
-  expect(loseOnlyBalancer('talos')).toMatch(/keep working.*turned KubePrism off/);
+  expect(loseOnlyBalancer('talos')).toMatch(/keep working.*turned off KubePrism/);
   expect(loseOnlyBalancer('k0s')).toMatch(/NotReady.*where Envoy is turned on/);
   expect(loseOnlyBalancer('kubeadm')).toContain('NotReady');
 });
@@ -43,15 +43,15 @@ it('stops a server of k3s as a whole', () => {
   expect(afterEtcdStops(designFor('k3s').nodeProxy())).toBe('degraded');
   expect(afterEtcdStops(designFor('rke2').nodeProxy())).toBe('partial');
   expect(scenarioJson(designFor('k3s').nodeProxy(), 'm1:kube-apiserver')).toContain(
-    '2 of 3 etcd voters lost',
+    '2 of 3 etcd voters up',
   );
 });
 
 it('knows that a load balancer of others keeps a master without etcd if /readyz is closed', () => {
   const without = (installer: InstallerId) =>
     scenarioJson(designFor(installer).cloudLoadBalancer(), 'e1');
-  expect(without('talos')).toContain('does not notice');
-  expect(without('kubespray')).not.toContain('does not notice');
+  expect(without('talos')).toContain('does not detect');
+  expect(without('kubespray')).not.toContain('does not detect');
 });
 
 it('gives built-in programs no times of others', () => {

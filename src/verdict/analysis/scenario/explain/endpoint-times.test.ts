@@ -25,10 +25,10 @@ function withExternalDevices(takeover?: number): Topology {
 
 it('does not count the takeover of the company’s load balancer as zero', () => {
   expect(effectText(withExternalDevices(), 'zone-a')).toBe(
-    'Requests hang for up to 45 s, plus the takeover of f5.',
+    'Requests hang for up to 45 s, plus the failover time of f5.',
   );
   expect(effectText(withExternalDevices(), 'f5:device-1')).toBe(
-    'Requests hang for an unknown time (the takeover of f5).',
+    'Requests hang for an unknown time (the failover time of f5).',
   );
 });
 

@@ -13,7 +13,7 @@ ruleTester(rule, {
   ],
   invalid: [
     {
-      name: 'a master’s address',
+      name: 'the address of a master',
       topology: withEndpoint('10.0.0.12'),
       diagnostics: [
         { messageId: 'node', severity: 'error', targets: ['cluster', 'host-m2', 'm2'] },

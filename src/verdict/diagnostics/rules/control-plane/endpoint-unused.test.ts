@@ -42,7 +42,7 @@ ruleTester(rule, {
       },
     },
     {
-      name: 'a VIP of which clients connect only to one load balancer',
+      name: 'a VIP of which clients know only one load balancer',
       topology: vipDesign().cluster({ endpoint: '10.0.0.15' }),
       diagnostics: [{ messageId: 'single', severity: 'error', targets: ['vip', 'lb2'] }],
       fix: 'suggestion',

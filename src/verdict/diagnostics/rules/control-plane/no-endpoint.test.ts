@@ -7,7 +7,7 @@ ruleTester(rule, {
     { name: 'a DNS name', topology: topology().stacked(3) },
     { name: 'no master', topology: topology().cluster({ endpoint: '' }).loadBalancers(2) },
     {
-      name: 'match any VIP',
+      name: 'the address of a VIP',
       topology: topology().cluster({ endpoint: ' ' }).stacked(3).loadBalancers(2).vip('10.0.0.100'),
     },
     {

@@ -18,7 +18,7 @@ ruleTester(rule, {
     { name: 'as long as the checks', topology: withDelay('6s') },
     { name: 'faster checks', topology: withDelay('2s', { checkInterval: 0.5 }) },
     {
-      name: 'a TCP health check, which ignores the delay',
+      name: 'a TCP check, which ignores the delay',
       topology: withDelay('0s', { healthCheck: 'tcp' }),
     },
     { name: 'NGINX', topology: withDelay('0s', { software: 'nginx' }) },

@@ -6,7 +6,7 @@ import { rule } from './stacked-partial.ts';
 ruleTester(rule, {
   valid: [
     { name: 'one member per master', topology: topology().stacked(3) },
-    { name: 'an external etcd cluster', topology: topology().controlPlanes(3).externalEtcd(3) },
+    { name: 'an external cluster', topology: topology().controlPlanes(3).externalEtcd(3) },
     { name: 'no etcd (reported by another rule)', topology: topology().controlPlanes(3) },
   ],
   invalid: [

@@ -10,7 +10,7 @@ ruleTester(rule, {
   ],
   invalid: [
     {
-      name: 'masters that cannot reach etcd',
+      name: 'masters without etcd',
       topology: topology().controlPlanes(3).loadBalancers(2).vip('10.0.0.100'),
       diagnostics: [
         { messageId: 'noCluster', severity: 'error', targets: ['cluster', 'm1', 'm2', 'm3'] },

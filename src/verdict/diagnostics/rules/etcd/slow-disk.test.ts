@@ -33,7 +33,7 @@ ruleTester(rule, {
   ],
   invalid: [
     {
-      name: 'a spinning disk',
+      name: 'a hard disk',
       topology: withHostDisk({ disk: 'hdd' }),
       diagnostics: [{ messageId: 'hdd', severity: 'warning', targets: ['host-e1', 'e1'] }],
       fix: 'suggestion',

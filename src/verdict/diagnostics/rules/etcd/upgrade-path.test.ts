@@ -77,7 +77,7 @@ ruleTester(rule, {
       fixed: expectNewestPatch(5),
     },
     {
-      name: 'an unknown format version',
+      name: 'an unknown version',
       topology: externalUpgrade('3.3.10', '3.5.33'),
       diagnostics: [{ messageId: 'skips' }],
       fix: 'none',

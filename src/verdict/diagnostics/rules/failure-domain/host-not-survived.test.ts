@@ -49,7 +49,7 @@ ruleTester(rule, {
       fix: 'none',
     },
     {
-      name: 'an etcd host that one master needs, with a TCP health check',
+      name: 'an etcd host that one master needs, with a TCP check',
       topology: topology()
         .controlPlanes(3)
         .externalEtcd(3)

@@ -17,7 +17,7 @@ ruleTester(rule, {
   ],
   invalid: [
     {
-      name: 'the zone in which the only uplink from the third zone goes through',
+      name: 'the zone in which the only uplink of the third zone ends',
       topology: twoRoomsBuilder().with(({ failureDomains }) => {
         failureDomains[2]!.through = 'a';
       }),
@@ -53,7 +53,7 @@ ruleTester(rule, {
       fix: 'suggestion',
     },
     {
-      name: 'a zone with etcd members that masters in other zones need, with a TCP health check',
+      name: 'a zone with etcd members that masters in other zones need, with a TCP check',
       topology: topology()
         .zones(3)
         .controlPlanes(3, { in: ['zone-a', 'zone-b'] })

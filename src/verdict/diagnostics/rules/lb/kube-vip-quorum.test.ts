@@ -25,7 +25,7 @@ ruleTester(rule, {
       fix: 'none',
     },
     {
-      name: 'the Talos',
+      name: 'the VIP of Talos',
       topology: topology().cluster({ installer: 'talos' }).stacked(3).kubeVip('10.0.0.100'),
       diagnostics: [{ messageId: 'election' }],
       fix: 'none',

@@ -14,7 +14,7 @@ const importedDesign = (installer: InstallerId) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'the static pod for kubeadm', topology: importedDesign('kubeadm') },
+    { name: 'the static pod of kubeadm', topology: importedDesign('kubeadm') },
     { name: 'the manifest that Quorate writes for RKE2', topology: withKubeVip('rke2') },
   ],
   invalid: [

@@ -6,7 +6,7 @@ ruleTester(rule, {
   valid: [
     { name: 'HAProxy', topology: topology().stacked(3).loadBalancers(2) },
     {
-      name: 'NGINX with a TCP health check',
+      name: 'NGINX with a TCP check',
       topology: topology().stacked(3).loadBalancers(2, { software: 'nginx', healthCheck: 'tcp' }),
     },
     {

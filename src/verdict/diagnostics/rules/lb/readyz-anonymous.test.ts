@@ -18,7 +18,7 @@ ruleTester(rule, {
   valid: [
     { name: 'default settings', topology: topology().stacked(3).loadBalancers(2) },
     {
-      name: 'RKE2 with a TCP health check',
+      name: 'RKE2 with a TCP check',
       topology: designFor('rke2').loadBalancers(1, { healthCheck: 'tcp' }),
     },
     {
@@ -80,10 +80,10 @@ ruleTester(rule, {
     })),
     ...(
       [
-        ['a TCP health check', withAnonymousAuth('F').loadBalancers(2, { healthCheck: 'tcp' })],
+        ['a TCP check', withAnonymousAuth('F').loadBalancers(2, { healthCheck: 'tcp' })],
         ['NGINX', withAnonymousAuth('0').loadBalancers(2, { software: 'nginx' })],
         [
-          'a cloud load balancer with a TCP health check',
+          'a cloud load balancer with a TCP check',
           withAnonymousAuth('false').cloudLoadBalancer('tencent'),
         ],
         ['one master without a load balancer', withAnonymousAuth('true', 'false')],

@@ -8,7 +8,7 @@ const oneMasterDesign = (installer: InstallerId) => topology().cluster({ install
 ruleTester(rule, {
   valid: [
     {
-      name: 'load balancers on dedicated hosts',
+      name: 'load balancers on their own hosts',
       topology: oneMasterDesign('talos').loadBalancers(2),
     },
     { name: 'masters of k3s', topology: oneMasterDesign('k3s').loadBalancersOnMasters() },

@@ -19,7 +19,7 @@ ruleTester(rule, {
   ],
   invalid: [
     {
-      name: 'stacked masters behind a TCP health check',
+      name: 'stacked masters behind a TCP check',
       topology: topology().stacked(3).loadBalancers(2, tcp).vip('10.0.0.100'),
       diagnostics: [
         {

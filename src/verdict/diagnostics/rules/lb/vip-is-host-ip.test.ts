@@ -12,7 +12,7 @@ ruleTester(rule, {
   ],
   invalid: [
     {
-      name: 'a master’s address',
+      name: 'the address of a master',
       topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.11'),
       diagnostics: [{ messageId: 'conflict', severity: 'error', targets: ['vip', 'host-m1'] }],
       fix: 'suggestion',

@@ -17,7 +17,7 @@ ruleTester(rule, {
   valid: [
     { name: 'a weight of −2 between 101 and 100', topology: withVip(-2, 101, 100) },
     { name: 'a weight of +2 between 101 and 100', topology: withVip(2, 101, 100) },
-    { name: 'a weight larger than the difference', topology: withVip(-30, 110, 100, 90) },
+    { name: 'a weight above the priority difference', topology: withVip(-30, 110, 100, 90) },
     { name: 'no weight', topology: withVip(0, 150, 100) },
     {
       name: 'no preemption (reported by another rule)',

@@ -21,7 +21,7 @@ ruleTester(rule, {
   ],
   invalid: [
     {
-      name: 'pod network a part of it, service network all of it',
+      name: 'pods in a part of it, services in all of it',
       topology: topology()
         .cluster({ podSubnets: ['172.17.128.0/17'], serviceSubnets: ['172.17.0.0/17'] })
         .stacked(3),
