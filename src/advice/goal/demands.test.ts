@@ -42,7 +42,7 @@ function answerText(special: Partial<Goal>): string {
 
 it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
   ['one site', oneSite, ['Three hosts are enough', 'kube-vip', 'excluding zone failures']],
-  ['two zones', { zones: zonesWithRoom(5, 5) }, ['Two zones are not enough', 'no majority']],
+  ['two zones', { zones: zonesWithRoom(5, 5) }, ['Two zones are not enough', 'etcd loses quorum']],
   ['at most two hosts', { ...oneSite, mostHosts: 2 }, ['Two hosts are not enough']],
   [
     'a zone and a host of three zones',
@@ -91,7 +91,7 @@ it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
   [
     'a bank with its own load balancer',
     { survive: { hosts: 2, zones: 1, hostToo: false }, sharedNetwork: false, ownBalancer: true },
-    ['Five masters behind a load balancer outside the cluster', 'if the devices of'],
+    ['Five masters behind a load balancer outside the cluster', 'devices do not share a'],
   ],
 ])('answers the demand: %s', (_, goal, expected) => {
   const answer = answerText(goal);

@@ -41,7 +41,7 @@ describe.each(pictures)('%s', (id) => {
     );
     const { notes } = await exportMermaidAs(id, job);
     expect(notes.map((note) => renderMessage(note, 'en')).join()).toContain(
-      'at vault.rootPassword.',
+      'the secret at vault.rootPassword ',
     );
   });
 

@@ -71,7 +71,7 @@ describe('markedBlocks', () => {
   it.each([
     ['a\n<!-- quorate: x -->\nb\n', 2, 'has no end'],
     ['<!-- quorate: x -->\n<!-- quorate: y -->\n<!-- /quorate -->\n', 1, 'has no end'],
-    ['a\n\n<!-- /quorate -->', 3, 'never started'],
+    ['a\n\n<!-- /quorate -->', 3, 'no matching start marker'],
     ['<!-- quorate: -->\n<!-- /quorate -->', 1, 'This line must be'],
     ['<!-- quorate: x\n-->\n<!-- /quorate -->', 1, 'This line must be'],
     ['<!-- quorate: x --> y -->\n<!-- /quorate -->', 1, 'This line must be'],

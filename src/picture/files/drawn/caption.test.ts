@@ -46,7 +46,7 @@ it('says “on premises” only where a VIP makes the verdict rest on it', () =>
 it('names the one master that outside clients know', () => {
   const design = topology().stacked(3).workers(1).nodeProxy().build();
   expect(caption(design).subtitle).toContain('external clients use master-1');
-  expect(caption(design).verdict).toContain('for the nodes');
+  expect(caption(design).verdict).toContain('nodes fail over');
 });
 
 it('promises nothing that depends on an open question', () => {
