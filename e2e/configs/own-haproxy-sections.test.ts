@@ -101,7 +101,9 @@ describeWith(['namespaces', 'haproxy', 'curl'], 'a user’s own HAProxy section'
     const spans = Array.from(section.matchAll(/`([^`]+)`/g), ([, code = '']) => code);
     return spans.filter((code) => code.includes(' '));
   };
-  const [create, check, countOptions, edit, option, restart] = codeIn('Keep your own');
+  const [create, check, countOptions, edit, option, restart] = codeIn(
+    'Keep your own load balancer config sections',
+  );
   const oldConfig = {
     'root/etc/haproxy/haproxy.cfg': `${defaults}listen api\n bind :6443\n${ingress}`,
   };

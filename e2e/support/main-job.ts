@@ -48,7 +48,7 @@ export async function drawAndExport(
   expect(text).not.toContain('%% quorate');
 
   await press(page.locator('[data-action=show-files]'));
-  await expect(designer.files.state).toContainText('A draft');
+  await expect(designer.files.state).toContainText('Draft:');
   const download = page.waitForEvent('download');
   await press(buttonNamed(page, 'Download draft'));
   const zip = await download;

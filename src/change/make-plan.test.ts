@@ -60,7 +60,7 @@ describe('planChange', () => {
     const read = planWithTexts(stackedDesign(3), stackedDesign(3), ['host-m1']);
     expect(read.titles).toEqual([
       'Save a snapshot and check the cluster',
-      'Remove the leftovers of master-1',
+      'Remove the lost host master-1 from the cluster',
       'Prepare the existing hosts for the new ones',
       'Add master master-1',
     ]);

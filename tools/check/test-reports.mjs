@@ -198,6 +198,6 @@ export function closingLines(steps) {
   const passed = steps.reduce((sum, step) => sum + step.passed, 0);
   const failed = steps.flatMap((step) => step.failed).length;
   const left = steps.filter((step) => step.outcome === 'not run').map(({ title }) => `“${title}”`);
-  const but = left.length === 0 ? '' : `, but the tests of ${left.join(' and ')} was not running`;
+  const but = left.length === 0 ? '' : `, but the tests of ${left.join(' and ')} did not run`;
   return `Not run:${notRun.join('') || ' nothing'}\n\n${passed} passed, ${failed} failed${but}`;
 }

@@ -28,10 +28,10 @@ export async function actAsPerson(
   design: LabDesign,
 ): Promise<void> {
   const [, verb, address = '', host = ''] =
-    /(Add|Remove) (\S+) \w+ the network settings of ([\w-]+)/.exec(request) ?? [];
+    /(Add|[Rr]emove) (\S+) (?:\w+ )?\w+ the network settings of ([\w-]+)/.exec(request) ?? [];
   if (verb !== undefined)
     return changeAddress(stage, host, verb === 'Add' ? 'add' : 'del', address);
-  const [, balancer] = /config on ([\w-]+)/.exec(request) ?? [];
+  const [, balancer] = /load balancer config on ([\w-]+)/.exec(request) ?? [];
   if (balancer !== undefined) return editServerLines(stage, balancer, request);
   const { outside: folder, inside } = operatorFolder(stage.hosts, name);
   const page = /[\w./-]*network-team\.md/.exec(request)?.[0];

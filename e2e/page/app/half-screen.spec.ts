@@ -24,6 +24,8 @@ test('the templates of the start page end above the next heading', async ({ desi
   await page.setViewportSize(halfScreen);
   await designer.reload();
   const tile = (await page.getByRole('button', { name: /External etcd/ }).boundingBox())!;
-  const heading = (await page.getByRole('heading', { name: /Drop files/ }).boundingBox())!;
+  const heading = (await page
+    .getByRole('heading', { name: /Import an existing cluster/ })
+    .boundingBox())!;
   expect(heading.y).toBeGreaterThan(tile.y + tile.height);
 });

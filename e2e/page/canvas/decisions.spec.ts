@@ -45,7 +45,7 @@ test('two clicks make the load balancers appliances, which keep their names and 
   expect(devices).toHaveLength(2);
   expect((await designer.topology()).endpoints).toMatchObject([{ kind: 'external-lb', devices }]);
   // `designer.topology` downloads the design, and the page announces each download.
-  await expect(page.locator('[aria-live]', { hasText: /download of .* has begun/ })).toBeAttached();
+  await expect(page.locator('[aria-live]', { hasText: /Downloading .+\./ })).toBeAttached();
 });
 
 test('the focus returns to the word after a choice in its dialog', async ({

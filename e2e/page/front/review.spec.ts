@@ -63,7 +63,7 @@ test('+ and “Add another” name the typed hosts that they bring back', async 
     if (layer !== 'worker')
       await expect(designer.verdict.root).toContainText(`Brings back ${names}.`);
     await buttons.last().click();
-    await expect(designer.undoButton(new RegExp(`brings back ${names}`))).toBeVisible();
+    await expect(designer.undoButton(new RegExp(`restores ${names}`))).toBeVisible();
     expect(await typedHosts(designer)).toEqual(typed);
   }
 
@@ -88,7 +88,7 @@ test('the counter of many workers brings them back', async ({ designer, page }) 
   await plus.hover();
   await expect(plus).toHaveAttribute('title', /^Bring back wk-\d+x$/);
   await plus.click();
-  await expect(designer.undoButton(/brings back/)).toBeVisible();
+  await expect(designer.undoButton(/restores/)).toBeVisible();
   expect(await typedHosts(designer)).toEqual(typed);
 });
 

@@ -34,7 +34,7 @@ test('each chooser returns to an option after an edit and a reload', async ({ de
   const first = await designer.topology();
   await word(designer, 'External etcd').click();
   await expect(option(page, 'Stacked on')).toHaveAccessibleDescription(
-    /Loses requests.* Removes the hosts etcd-1, etcd-2, etcd-3\. You can switch back later\.$/,
+    /Some requests fail.* Removes the hosts etcd-1, etcd-2, etcd-3\. You can switch back later\.$/,
   );
   await option(page, 'Stacked on').click();
   await expect(designer.toast('Removed the hosts etcd-1, etcd-2, etcd-3.')).toBeVisible();

@@ -100,7 +100,7 @@ test('a page asks to compare its hosts, and a correction keeps its contradicting
   await designer.openFiles({ name: 'cluster.md', content });
   const { imports, canvas } = designer;
   await expect(imports.root.getByText('Compare the hosts, roles and locations')).toBeInViewport();
-  await expect(imports.root).toContainText('Does a redundant load balancer answer at 10.20.0.10');
+  await expect(imports.root).toContainText('Is 10.20.0.10 served by a redundant load balancer?');
   await imports.readAs('Users').selectOption('worker');
   await expect(canvas.shapes('worker')).toHaveCount(1);
   const { checks } = await designer.topology();

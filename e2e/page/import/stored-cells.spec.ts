@@ -34,5 +34,5 @@ test('an exported copy without the cells counts as the same design', async ({ de
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
   const exported = JSON.stringify(withoutPrivateValues(parseStoredDesign(content)!));
   await designer.dropFiles({ name: 'topology.json', content: exported });
-  await expect(designer.toast('matches a')).toBeVisible();
+  await expect(designer.toast('matches a design that is already in this browser')).toBeVisible();
 });

@@ -159,7 +159,7 @@ test('an unused shape with two masters is asked about, and becomes their hypervi
     x[Old Tower] --- a & b`;
   await designer.dropFiles({ name: 'cluster.mmd', content });
   const note = page.getByText('In the imported diagram, but not part of the topology');
-  await expect(verdict.root).toContainText('if “Old Tower” is no hypervisor');
+  await expect(verdict.root).toContainText('if “Old Tower” is not a hypervisor');
   await expect(note).toBeVisible();
   await page.getByRole('button', { name: 'A hypervisor' }).click();
   await expect(verdict.root).toContainText('Fails if Old Tower is lost');

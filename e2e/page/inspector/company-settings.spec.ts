@@ -60,7 +60,7 @@ test('the cluster of a bank takes at most 30 actions to a zip without examples',
   ];
   for (const action of actions) await action();
   await expect(verdict.sentence).toHaveText(
-    /^Survives the loss of any two hosts or one zone \(one of /,
+    /^Survives the loss of any two hosts or one zone \(at least one of /,
   );
   await expect(designer.files.state).toHaveText(label('files:state.ready'));
   const download = await designer.files.downloadZip();

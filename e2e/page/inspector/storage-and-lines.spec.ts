@@ -10,10 +10,10 @@ test('an array and an uplink are entered in the inspector, and fail with their r
     name: 'rooms.topology.json',
     content: writeDocument(twoRoomsAndOffice([1])),
   });
-  await expect(verdict.sentence).toContainText('have independent links');
+  await expect(verdict.sentence).toContainText('there are independent links');
   await page.getByRole('button', { name: 'Answer…' }).click();
   await page.getByRole('menuitem', { name: 'Independent links' }).click();
-  await expect(verdict.sentence).not.toContainText('have independent links');
+  await expect(verdict.sentence).not.toContainText('there are independent links');
 
   await designer.runCommand('set-storage');
   const field = page.getByLabel('Shared storage', { exact: true });

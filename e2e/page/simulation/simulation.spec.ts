@@ -173,7 +173,7 @@ test('one click cuts the worst link, and a second one restores it', async ({
   await expect(simulation.times.getByRole('heading')).toHaveText(
     ['a', 'b', 'c'].map((zone) => `From zone-${zone}`),
   );
-  await expect(simulation.times).toContainText('A DNS name with health checks');
+  await expect(simulation.times).toContainText('a health-checked DNS name');
   await expect(simulation.strip.getByRole('button', { pressed: true })).toHaveText(name);
   await simulation.ask(name);
   await expect(simulation.answer).toHaveAttribute('data-api', 'available');

@@ -54,7 +54,7 @@ test('the main job, while an agent, an editor, git and a second browser change t
   const designer = await open(copy, page);
   const { canvas, changes } = designer;
   await expect(designer.verdict.survives('zone')).toBeVisible();
-  expect(copy.printed).toContain('has its own storage');
+  expect(copy.printed).toContain('keeps separate storage');
   expect(page.url()).not.toContain('#');
 
   await rename(designer, 'zone-a', 'fra');
@@ -177,7 +177,7 @@ test('an edit that would lose a comment waits in the browser, and an agent gets 
 }) => {
   const commented = copy.committed.replace(/members: \[[^,]*,/, '$& # active\n     ');
   copy.write(commented);
-  const reason = /line \d+: this comment/;
+  const reason = /line \d+: this comment .* would be lost/;
   const agent = await connectAgent(copy.folder);
   try {
     const answer = await agent.call('design', { file, remove: ['lb-2'] });

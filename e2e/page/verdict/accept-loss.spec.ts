@@ -75,13 +75,13 @@ test('a repair by a drag ends the acceptance, and one Undo restores it', async (
       }),
     );
   await designer.openFiles({ name: 'r.topology.json', content: JSON.stringify(design.build()) });
-  await expect(verdict.sentence).toContainText('(accepted)');
+  await expect(verdict.sentence).toContainText('(risk accepted)');
   await canvas.dragInto(canvas.shape('host', 'master-3'), 'zone', 'zone-c');
-  await expect(designer.toasts).toHaveText([/, the risk of losing zone-a/]);
+  await expect(designer.toasts).toHaveText([/the risk of losing zone-a is no longer accepted/]);
   await expect(verdict.sentence).toHaveText('Survives the loss of any one host or zone');
 
   await designer.toasts.getByRole('button', { name: 'Undo' }).click();
-  await expect(verdict.sentence).toContainText('(accepted)');
+  await expect(verdict.sentence).toContainText('(risk accepted)');
   await designer.openPanel('problems');
   await expect(page.getByRole('region', namedBy('problems:accepted.title'))).toContainText('Old');
   await designer.press('redo');
@@ -106,7 +106,7 @@ test.describe('on a small laptop', () => {
     const { verdict, toasts } = designer;
     await designer.startFrom('bad-two-zones-2-1');
     await verdict.choose('Accept the risk of losing zone-a');
-    await expect(verdict.sentence).toContainText('(accepted)');
+    await expect(verdict.sentence).toContainText('(risk accepted)');
     await designer.press('undo');
     await expect(verdict.fails('zone-a')).toBeVisible();
     await designer.judged();

@@ -17,6 +17,6 @@ test('a template shows what it needs from the network, and the keyboard corrects
 
   await designer.undoButton().click();
   await needs.click();
-  await page.getByRole('menuitem', { name: 'zone-a and zone-b are routed' }).click();
+  await page.getByRole('menuitem', { name: 'Traffic between zone-a and zone-b is routed' }).click();
   await expect(verdict.sentence).toHaveText(/^Fails if/);
 });

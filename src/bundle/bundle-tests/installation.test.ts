@@ -195,7 +195,7 @@ it.each([
   ['kubespray', 'Kubespray files ignore these design settings: Network plugin, Image registry.'],
   [
     'kubekey',
-    'KubeKey files ignore these design settings: Network plugin, Image registry, ssh jump host.',
+    'KubeKey files ignore these design settings: Network plugin, Image registry, SSH jump host.',
   ],
 ] as const)('lists the settings that %s does not get', (installer, sentence) => {
   const { file } = bundleOf(

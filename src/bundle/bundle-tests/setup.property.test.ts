@@ -140,7 +140,7 @@ it('stops before Terraform if the API has the name of an existing cloud load bal
   const hosts = simulatedHostsFor(withAddressesByName(design));
   const stopped = hosts.setup();
   expect(stopped).toEqual({ ...stopped, status: 3 });
-  expect(stopped.said).toMatch(/Your turn:\s+\S+ is the provider’s name[^]*--from/);
+  expect(stopped.said).toMatch(/Your turn:\s+\S+ is a name that the provider assigned[^]*--from/);
   expect(hosts.setup(['--check', '1']).status).toBe(1);
   for (const fact of ['dns', 'outside']) hosts.happen(`cluster/${fact}`);
   const skipped = hosts.setup(['--from', '2']);
@@ -154,11 +154,11 @@ it('names the host of a broken connection during kubeadm init, and goes on there
   expect(broken.status).toBe(1);
   expect(broken.said).toMatch(/^ +\d+:\d\d {2}master-1: Creating the cluster/m);
   expect(broken.said).toMatch(
-    /connection failed, but is working again now\.\nStep \d+ has failed on master-1\.\nThe full output.*\n.*go on with/,
+    /connection failed, but is working again now\.\nStep \d+ has failed on master-1\.\nThe full output.*\n.*resume with/,
   );
   const { status, said } = hosts.setup();
   expect({ status, said }).toEqual({ status: 0, said });
-  expect(said).not.toMatch(/lb-1: The files|Creating the cluster/);
+  expect(said).not.toMatch(/lb-1: \w+ing files|Creating the cluster/);
   expect(said).toContain('worker-1,worker-2');
 });
 

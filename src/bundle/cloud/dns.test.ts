@@ -61,7 +61,7 @@ it.each([
     .build();
   for (const page of ['cloud/aws/README.md', 'RUNBOOK.md']) {
     const text = fileOf(design, page);
-    expect(text.includes('to the output `endpoint`')).toBe(isAsked);
-    expect(/load balancer[^]*terraform .*apply/.test(text)).toBe(!isAsked);
+    expect(/point .* to .*Terraform.* `endpoint`/.test(text)).toBe(isAsked);
+    expect(/an existing load balancer[^]*terraform .*apply/.test(text)).toBe(!isAsked);
   }
 });

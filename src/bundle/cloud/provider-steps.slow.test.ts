@@ -90,7 +90,7 @@ it.each(['', 'k8s.corp.test', 'k8s-api.example.internal'])(
 it('has no step that creates the load balancer of Google Cloud for Talos', () => {
   const design = designIn('gcp', 'talos', 3);
   expect(fileOf(design, 'README.md')).not.toContain('terraform -chdir');
-  expect(fileOf(design, 'README.md')).toMatch(/^\d+\. \*\*Your own task.*guest agent/m);
+  expect(fileOf(design, 'README.md')).toMatch(/^\d+\. \*\*Do this manually.*guest agent/m);
   expect(fileOf(design, 'cloud/gcp/README.md')).toContain('**Do not use these files.**');
 });
 
@@ -100,19 +100,19 @@ it('says how to admit the operator before the first apply, and setup.sh only at 
     /operator_cidrs[^]*AWS_REGION[^]*aws init/,
   );
   expect(fileOf(design, 'setup.sh')).toMatch(
-    /^remind [^]*`kubeconfig` secret.*\n.*operator_cidrs/m,
+    /^remind [^]*`kubeconfig` file secret.*\n.*operator_cidrs/m,
   );
   expect(fileOf(design, 'cloud/aws/main.tf')).toMatch(/"operator_cidrs" \{[^}]*default += \[\]/);
 });
 
 it.each([
   ['gcp', {}, /apply -var "joining=\[\\"\$lost\\"\]"[^]*join\.sh[^]*gcp apply\n/],
-  ['aws', { targetType: 'instance' }, /another instance[^]*join\.sh[^]*aws apply\n/],
+  ['aws', { targetType: 'instance' }, /a different instance[^]*join\.sh[^]*aws apply\n/],
 ] as const)('makes a replaced master a target again on %s', (provider, patch, order) => {
   const runbook = fileOf(designIn(provider, 'kubeadm', 3, patch), 'RUNBOOK.md');
   expect(runbook.split(/^## /m).find((each) => each.startsWith('Replace a master'))).toMatch(order);
   expect(fileOf(designIn(provider, 'k0s', 3, patch), 'README.md')).toMatch(
-    /is lost\n[^]*another instance.*apply`/,
+    /is lost\n[^]*a different instance.*apply`/,
   );
 });
 

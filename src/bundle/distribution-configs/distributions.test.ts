@@ -78,7 +78,7 @@ it('names what the files ignore, an unknown release, and the DNS record', () => 
     { companyCa: true, kubernetesVersion: '1.36.0' },
   )('README.md');
   expect(readme).toContain('Audit log, Encrypt Secrets, Company CA, Registry mirrors');
-  expect(readme).toContain('does not know whether k0s offers');
+  expect(readme).toContain('cannot confirm that k0s has');
   expect(readme).toContain('In your DNS servers, point `api.corp.internal` to “10.0.0.100”');
   expect(readme).toContain('never installed a cluster');
 });

@@ -58,7 +58,7 @@ describe('game day drills', () => {
     expect(gameDayReport(indexTopology(topology().loadBalancers(2).build()), 'en')).toBeUndefined();
     const many = reportOf(topology().stacked(90).build());
     expect(many.split('\n').length).toBeLessThan(180);
-    expect(many).toMatch(/And \d+ similar drills\./);
+    expect(many).toMatch(/Similar drills not listed: \d+\./);
   });
 
   it('are in the bundle, and the runbook links to them', () => {

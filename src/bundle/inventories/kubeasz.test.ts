@@ -57,7 +57,7 @@ describe('kubeasz', () => {
       ]),
     );
     expect(notes).toHaveLength(1);
-    expect(notes.at(-1)).toContain('ignore these settings');
+    expect(notes.at(-1)).toContain('ignore these design settings');
   });
 
   it('notes what it does not support', () => {

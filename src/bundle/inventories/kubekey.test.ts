@@ -73,7 +73,7 @@ describe('kubekey', () => {
         quota_backend_bytes: 8_589_934_592,
       },
     });
-    expect(notes).toEqual([expect.stringContaining('ignore these settings')]);
+    expect(notes).toEqual([expect.stringContaining('ignore these design settings')]);
   });
 
   it('takes the image of a stacked etcd from the design’s registry', () => {

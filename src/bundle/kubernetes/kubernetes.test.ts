@@ -107,7 +107,7 @@ describe('init.yaml', () => {
       },
     });
     expect(problemTexts(document)).toContainEqual(
-      expect.stringContaining('skipped: election-timeout'),
+      expect.stringMatching(/are skipped, .*: election-timeout/),
     );
   });
 

@@ -71,7 +71,7 @@ describe('keepalived with settings', () => {
     expect(lines.some((line) => /auth|preempt_delay|accept/.test(line))).toBe(false);
     const notes = [...notesOf(document), ...problemTexts(document)].join(' ');
     for (const part of [
-      'contains no password',
+      'does not contain a VRRP password',
       'does not support an advertisement interval',
       'preempt delay',
     ]) {

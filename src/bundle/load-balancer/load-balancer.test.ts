@@ -197,7 +197,7 @@ describe('load balancer settings', () => {
     const document = withSettings({ mode: 'http', idleTimeout: 0 });
     expect(linesOf(document, haproxyPath('lb-1'))).toContain('mode tcp');
     expect(notesOf(document).join(' ')).toContain('uses TCP mode');
-    expect(problemTexts(document).join()).toContain('An idle timeout of 0 s');
+    expect(problemTexts(document).join()).toContain('does not support an idle timeout of 0 s');
   });
 });
 

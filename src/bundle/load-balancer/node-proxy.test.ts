@@ -90,7 +90,9 @@ describe('the proxy on each node', () => {
     expect(read('hosts/master-1/etc/kubernetes/kubeadm/init.yaml')).toContain(
       'controlPlaneEndpoint: api.kubernetes.internal:6443',
     );
-    expect(problemTexts(design)).toContainEqual(expect.stringContaining('10.0.0.11 is an address'));
+    expect(problemTexts(design)).toContainEqual(
+      expect.stringContaining('is set to an IP address (10.0.0.11)'),
+    );
   });
 
   it('leaves another endpoint to machines outside the cluster', () => {

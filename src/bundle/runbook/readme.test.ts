@@ -15,6 +15,6 @@ it('speaks only of programs that the design has', () => {
 });
 
 it('names the login', () => {
-  expect(readmeOf(topology().stacked(1))).toMatch(/as root\..*cluster\.sshUser/);
+  expect(readmeOf(topology().stacked(1))).toMatch(/as root .*cluster\.sshUser/);
   expect(readmeOf(topology().stacked(1).cluster({ sshUser: 'ops' }))).toContain('as `ops`');
 });

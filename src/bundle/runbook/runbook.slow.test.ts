@@ -165,7 +165,7 @@ describe('runbook for a running cluster', () => {
 
   it('restores the quorum first if the lost master was one of two', () => {
     const step = later(topology().stacked(2).build()).get('Replace a master') ?? '';
-    expect(step).toContain('First follow [etcd has lost quorum](#etcd-has-lost-its-quorum)');
+    expect(step).toContain('First follow [etcd has lost quorum](#etcd-has-lost-quorum)');
     // After the restore, the failed member is no longer listed.
     expect(step).toContain('[ -z "$id" ] || retry etcd_ctl member remove');
   });

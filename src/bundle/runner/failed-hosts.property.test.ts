@@ -11,7 +11,7 @@ function failureOf(hosts: SimulatedHosts, lines: readonly string[]): string[] {
   const input = [...lines, 'exit 1'].join('\n');
   const line = 'cat >bundle/checks/hosts.sh; sh bundle/setup.sh --to 0 >/dev/null';
   const said = hosts.run(line, { input }).said.trimEnd().split('\n');
-  expect(said.at(-1)).toMatch(/go on with: sh bundle\/setup\.sh --to 0$/);
+  expect(said.at(-1)).toMatch(/resume with: sh bundle\/setup\.sh --to 0$/);
   return said.slice(0, -2).map((each) => each.trim());
 }
 

@@ -89,7 +89,9 @@ it('brings back reinstalled hosts, and masters only after asking and with a quor
   for (const name of ['master-1', 'master-2', 'master-3']) hosts.wipe(name);
   const files = filesOnAllHosts(hosts);
   for (const words of [[], ['--from', setupStepNumber(hosts, 'First master')]]) {
-    expect(expectExitStatus(1, hosts.setup(words, yes))).toContain('the restore in RUNBOOK.md');
+    expect(expectExitStatus(1, hosts.setup(words, yes))).toContain(
+      'the restore procedure in RUNBOOK.md',
+    );
   }
   expect(filesOnAllHosts(hosts)).toEqual(files);
 });
@@ -244,7 +246,7 @@ it.each([false, true])('resets the hosts, and installs again (external etcd: %s)
   const left = filesOnAllHosts(hosts).filter((file) => file.includes('Made by Quorate'));
   // containerd keeps running, so it keeps its config.
   expect(left.filter((file) => !file.includes('/etc/containerd/config.toml:'))).toEqual([]);
-  expect(expectExitStatus(0, hosts.setup())).toContain('master-1 creates the cluster');
+  expect(expectExitStatus(0, hosts.setup())).toContain('the cluster will be created on master-1');
 });
 
 it('finishes a reset, and names each hosts file that it leaves because of its markers', () => {

@@ -21,7 +21,7 @@ it('keeps its progress and the new design on the masters, and is not done with a
     /^Step 2: .*\n.*nothing to do/,
   );
   expect(hosts.read('master-2/etc/quorate/topology.json')).toContain('worker-2');
-  expect(expectExitStatus(0, hosts.setup())).not.toContain('being installed');
+  expect(expectExitStatus(0, hosts.setup())).not.toContain('Installing files');
   hosts.forget('worker-2/node');
   expect(expectExitStatus(1, hosts.run('sh here/change.sh'))).toContain('no node/worker-2');
 });

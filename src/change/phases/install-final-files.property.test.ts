@@ -191,7 +191,9 @@ it('neither stops nor restarts a load balancer for a change that a reload applie
     fc.property(withBalancers, (design) => {
       const { steps } = planChange(design, withEdits(design, [editBalancers({ checkFall: 5 })]));
       expect(steps.map(({ kind }) => kind)).toContain('install-files');
-      expect(JSON.stringify(steps)).not.toMatch(/systemctl (?:stop|disable)|connections break/);
+      expect(JSON.stringify(steps)).not.toMatch(
+        /systemctl (?:stop|disable)|connections are dropped/,
+      );
     }),
     { numRuns: 3 },
   );

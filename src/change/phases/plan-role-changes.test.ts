@@ -82,6 +82,6 @@ it('says which hosts cannot change, and does not pretend that they have', () => 
   to.etcdClusters[0]!.placement = 'external';
   to.links.push({ kind: 'stores-in', id: 'm1-etcd', from: 'm1', to: 'etcd' });
   const { plan, obstacles } = planWithTexts(from, to);
-  expect(obstacles).toEqual([expect.stringMatching(/^host-1 cannot change now/)]);
+  expect(obstacles).toEqual([expect.stringMatching(/^host-1 cannot change role yet/)]);
   expect(plan.goal.etcdClusters[0]?.placement).toBe('stacked');
 });

@@ -46,14 +46,14 @@ describe('an upgrade with etcd on the masters', () => {
     const { steps } = planWithTexts(from, stackedWith({ kubernetesVersion: version }));
     const warnings = steps('upgrade-kubernetes').flatMap((step) => step.warnings);
     expect(warnings).toContainEqual(
-      expect.stringContaining('Quorate knows Kubernetes up to 1.37.'),
+      expect.stringContaining('only for Kubernetes versions up to 1.37.'),
     );
   });
 
   it('needs the patch number of its target, which kubeadm’s settings must match', () => {
     const from = stackedWith({ kubernetesVersion: '1.35.12' });
     const { titles, obstacles } = planWithTexts(from, stackedWith({ kubernetesVersion: '1.36' }));
-    expect([titles, obstacles]).toEqual([[], [expect.stringContaining('without a patch number')]]);
+    expect([titles, obstacles]).toEqual([[], [expect.stringContaining('without a patch version')]]);
   });
 
   it('checks for cgroup v2 before the first version whose kubelet needs it', () => {
@@ -149,7 +149,7 @@ describe('a node with its own version', () => {
         expect(upgraded(from, to)).toEqual(change > 0 ? steps : []);
         const { plan } = planWithTexts(from, to);
         expect(change === 0 ? plan.steps : []).toEqual([]);
-        expect(JSON.stringify(plan.notes).includes('downgrades a node')).toBe(change < 0);
+        expect(JSON.stringify(plan.notes).includes('never downgrades a node')).toBe(change < 0);
       }
   });
 

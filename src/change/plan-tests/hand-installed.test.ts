@@ -42,7 +42,7 @@ it.each([
 
 it('does not move the folder of etcd', () => {
   const { obstacles, titles } = planWithTexts(withDataDir(3), stackedDesign(3));
-  expect(obstacles).toEqual([expect.stringContaining('stays in its folder')]);
+  expect(obstacles).toEqual([expect.stringContaining('The etcd data stays in /data/etcd')]);
   expect(titles).toEqual([]);
 });
 
@@ -87,7 +87,7 @@ it('names the flags for which it updates kubeadm and restarts the masters', () =
   for (const kind of ['install-files', 'restart-masters'] as const)
     expect(steps(kind)[0]?.run).toMatch(/kube-apiserver .*--goaway-chance=0\.001/);
   const back = planWithTexts(stackedDesign(3), stackedDesign(1));
-  expect(back.steps('restart-masters')[0]?.run).toMatch(/drops .*--goaway-chance/);
+  expect(back.steps('restart-masters')[0]?.run).toMatch(/no longer uses .*--goaway-chance/);
 });
 
 it('names the backup timer and kube-vip in the step that makes a worker a master', () => {

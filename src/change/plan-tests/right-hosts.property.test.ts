@@ -78,7 +78,7 @@ describe('a wrong address', () => {
           const said = expectExitStatus(1, start(options));
           expect(filesOn(hosts, name)).toEqual(before);
           expect(said).toContain(name);
-          expect(said).toContain('make a new plan');
+          expect(said).toContain('create a new plan');
         },
       ),
       {
@@ -121,7 +121,7 @@ describe('a wrong address', () => {
     hosts.happen('worker-1/off');
     hosts.run(`echo 'rm -f "$HOSTS/worker-1/off"' >bin/ssh-keygen && /bin/chmod +x bin/ssh-keygen`);
     const said = expectExitStatus(1, start());
-    expect(said).toMatch(/Remove the leftovers of worker-1[^]*is named billing-db/);
+    expect(said).toMatch(/Remove the lost host worker-1[^]*is named billing-db/);
     const step = /Step (\d+): Add 1 worker/.exec(said)?.[1];
     expect(expectExitStatus(1, start(`--undo ${step}`, 'shop\n'))).toContain('billing-db');
     expect(hosts.filesOn('worker-1')).toEqual(before);

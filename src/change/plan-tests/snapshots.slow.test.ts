@@ -41,7 +41,9 @@ const contentOf = (hosts: SimulatedHosts, file: string): string =>
 
 it('names the first attempt after a resumed run, after --undo, and in another clone', () => {
   const hosts = failingUpgrade();
-  expect(change(hosts, 0, 'weeks ago', 'plan/change.sh --to 1')).not.toMatch(/go back to|No host/);
+  expect(change(hosts, 0, 'weeks ago', 'plan/change.sh --to 1')).not.toMatch(
+    /need to roll back|No host/,
+  );
   const first = change(hosts, 1, 'before');
   const file = namedIn(first);
   expect(contentOf(hosts, file)).toBe('before');
@@ -74,7 +76,7 @@ it('names the first attempt after a resumed run, after --undo, and in another cl
 it('asks before it starts on a half-finished plan, and names that plan’s snapshot', () => {
   const hosts = failingUpgrade();
   const first = change(hosts, 1, 'before');
-  expect(first).not.toContain('roll the step back with');
+  expect(first).not.toContain('To roll back the step');
   hosts.unpack('other', planTo({ kubernetesVersion: '1.35.4' }));
   const said = change(hosts, 3, 'half upgraded', 'other/change.sh');
   expect(said).toContain('Another plan stopped at its step 2');
@@ -84,7 +86,7 @@ it('asks before it starts on a half-finished plan, and names that plan’s snaps
   hosts.run(`echo damaged >plan/${namedIn(first)}`);
   const resumed = change(hosts, 1, 'resumed');
   expect(resumed).toMatch(/Do not restore that file[^]*Later attempts/);
-  expect(first + resumed).not.toContain('half-finished');
+  expect(first + resumed).not.toContain('follows an unfinished one');
 
   const anyway = hosts.run('sh other/change.sh', { input: `shop\n${'yes\n'.repeat(9)}` });
   const [, afterwards] = expectExitStatus(1, anyway).split('If you need to roll back');
@@ -120,7 +122,7 @@ it('refuses a folder that is half written, and asks in one that has another plan
   const sum = '0'.repeat(64);
   for (const script of ['plan/change.sh', 'bundle/setup.sh']) {
     writeList(path.dirname(script), `# ${sum}  README.md`);
-    expect(change(hosts, 2, '', script)).toContain('has not finished writing this folder');
+    expect(change(hosts, 2, '', script)).toContain('did not finish writing this directory');
   }
   writeList('plan', `${sum}  PLAN.md`);
   expect(change(hosts, 3, '')).toMatch(/^This script is left over from an earlier plan/);

@@ -172,7 +172,7 @@ describe('kubeadm', () => {
       'controlPlaneEndpoint: {{ vip }}\nkubernetesVersion: v1.34.1\napiServer: { timeoutForControlPlane: 4m }',
     );
     const { notes } = await importFiles({ 'kubeadm.j2': text, 'haproxy.cfg': haproxyFile() });
-    expect(notes).toContain('v1beta4 has no timeout');
+    expect(notes).toContain('v1beta4 does not support timeout');
   });
 });
 

@@ -80,7 +80,7 @@ ${linePerMaster((n) => `  - {role: controller, ssh: {address: 10.0.0.1${n}}}`)} 
   k0s: {config: {spec: {network: {${more} controlPlaneLoadBalancing: {enabled: true, keepalived: {vrrpInstances: [{virtualIPs: [10.0.0.100/24]}]}}}}}}`,
   });
   expect(alarms.includes('unused-by-nodes')).toBe(asks);
-  expect(printedVerdict(topology).includes('the workers use')).toBe(asks);
+  expect(printedVerdict(topology).includes('the workers connect through')).toBe(asks);
 });
 
 const kubeVipFiles = (mode: string, version = 'v1') => ({

@@ -200,7 +200,7 @@ it('keeps the name of a VIP without holders, and asks what answers there', async
   const again = designFromPastedHosts(text, pasted);
   for (const design of [pasted, again, (await importFiles({ hosts: text })).topology]) {
     expect(design.endpoints).toMatchObject([{ name: 'k8s-api-vip', address: '10.0.0.10' }]);
-    expect(verdictOf(design)).toContain('a redundant load balancer answers at 10.0.0.10');
+    expect(verdictOf(design)).toContain('10.0.0.10 is served by a redundant load balancer');
   }
 });
 

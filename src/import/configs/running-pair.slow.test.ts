@@ -90,7 +90,9 @@ describe('partners that ignore each other both hold the VIP', () => {
     ['vrrp_version', [['lb2/k', 'advert_int 1', 'version 3\n    advert_int 1']]],
   ])('%s', async (setting, edits) => {
     const { problems, now, moves } = await analysePair(edits);
-    expect(problems).toEqual([expect.stringMatching(`^error .*the hosts differ in ${setting}`)]);
+    expect(problems).toEqual([
+      expect.stringMatching(`^error .*the hosts have different values for ${setting}`),
+    ]);
     expect(now.heldTwice).toHaveLength(1);
     expect(moves).toBe(0);
   });
@@ -155,7 +157,7 @@ describe('a health check counts by its result', () => {
       expect.stringMatching(/Quorate cannot tell what \/etc\/keepalived\/check_api\.sh checks/),
     ]);
     expect([failover.api, moves, hostLost.api]).toEqual(['unavailable', 0, 'available']);
-    expect(follows).toContain('it is not known whether');
+    expect(follows).toContain('Quorate cannot tell whether');
   });
 
   it('that fails on the backup too, because a notify script stops the load balancer', async () => {
@@ -243,7 +245,7 @@ describe('what the files of HAProxy say stays with the design', () => {
       'masters that nothing checks',
       ['haproxy', ' check check-ssl verify none', ''],
       'error',
-      'no “check” on m1, m2, m3',
+      '“check” is not set on m1, m2, m3',
       'available',
     ],
   ])('%s', async (_, edit, severity, said, api) => {

@@ -25,11 +25,7 @@ it.each([
     keepalivedWithPassword('PASS;', 'much-too-long'),
     keepalivedWithPassword('PASS;', 'short'),
   ],
-  [
-    'outside ASCII',
-    keepalivedWithPassword('PASS', 'grün'),
-    keepalivedWithPassword('PASS', 'green'),
-  ],
+  ['non-ASCII', keepalivedWithPassword('PASS', 'grün'), keepalivedWithPassword('PASS', 'green')],
   ['only one node', kubeadmConfig('${vip}:6443'), kubeadmConfig('${vip}:6443', mask)],
   ['only one node', kubeadmConfig('api:6443'), kubeadmConfig('api:6443', mask)],
   ['no longer supports enable-v2', etcdEnvFile(true), etcdEnvFile(false)],

@@ -111,7 +111,7 @@ describe('/etc/hosts', () => {
       endpoints: ['vip 10.0.0.17'],
       alarms: [],
     });
-    expect(design.notes).toContain('taken from the names');
+    expect(design.notes).toContain('inferred from the hostnames');
   });
 
   it('adds no master to those of another file', async () => {

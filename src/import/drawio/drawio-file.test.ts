@@ -170,7 +170,7 @@ it.each([
     graphModelXml(
       Array.from({ length: 99 }, (_, n) => shapeXml(`b${n}`, 'box', [0, 0, n + 1, n + 1])).join(''),
     ),
-    'levels deep',
+    'has boxes nested more than',
   ],
   [graphModelXml(shapeXml('a', 'Kitchen', [0, 0], '', 'a')), 'not about a control plane'],
   [graphModelXml(shapeXml('a', 'x', [0, 0]).repeat(2_001)), 'more than 2'],
@@ -185,7 +185,9 @@ it.each(['as containers', 'by their places'])('refuses many boxes inside each ot
       ? shapeXml(`b${at}`, 'zone', [1, 1, ...size], '', at === 0 ? '1' : `b${at - 1}`)
       : shapeXml(`b${at}`, 'zone', [at, at, ...size]);
   });
-  expect(() => designsIn(drawioFileXml(graphModelXml(boxes.join(''))))).toThrow('levels deep');
+  expect(() => designsIn(drawioFileXml(graphModelXml(boxes.join(''))))).toThrow(
+    'has boxes nested more than',
+  );
 });
 
 describe('a text without a line or a border', () => {

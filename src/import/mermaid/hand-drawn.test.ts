@@ -195,7 +195,7 @@ describe('a missing line is unknown', () => {
   const [address, balancers] = ['v["VIP 10.20.0.10"]', 'l1[HAProxy 1] & l2[HAProxy 2]'];
 
   it.each([
-    [[address, threeStacked], [], 'if a redundant load balancer answers at 10.20.0.10'],
+    [[address, threeStacked], [], 'if 10.20.0.10 is served by a redundant load balancer'],
     [[`${address} --> ${balancers}`, threeStacked], [], 'forwards to all masters'],
     [[`${address} --> l[Load balancer] --> ${threeStacked}`], [], 'if there is a second'],
   ])('in %j', async (lines, marks, words) => {

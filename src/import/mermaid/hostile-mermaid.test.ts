@@ -75,7 +75,7 @@ describe('hostile Mermaid', () => {
     );
     const deeper = deep.slice(0, 100);
     expect(await failureOf('flowchart LR', ...deeper, 'a', ...deeper.map(() => 'end'))).toMatch(
-      'diagram’s subgraphs',
+      'subgraphs are nested too deeply. The limit is 60 levels',
     );
     expect(await failureOf('flowchart LR', 'a'.repeat(300_000))).toMatch('The limit is 200000');
     expect(await failureOf('flowchart LR', `a[${'b'.repeat(5_000)}]`)).toMatch(/^2:- This line/);

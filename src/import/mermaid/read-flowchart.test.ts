@@ -129,7 +129,7 @@ describe('reference drawings', () => {
       expect.objectContaining({ kind: 'vip', address: '', members: ['lb-1', 'lb-2'] }),
     ]);
     expect(notesOf(traffic)).toMatch('no VIP for loadbalancer1, loadbalancer2. vip-1 is assumed');
-    expect(notesOf(traffic)).toMatch('no etcd for master1, master2, master3');
+    expect(notesOf(traffic)).toMatch('not show etcd for master1, master2, master3');
   });
 
   it('opens the stacked masters', async () => {

@@ -23,7 +23,7 @@ const reasons: Readonly<Record<string, RegExp>> = {
   pipeline: /a deployment pipeline \(/,
   application: /an application’s request flow \(/,
   database: /a database cluster \(/,
-  any: /^This flowchart (?:is not about a control plane|shows (?:a procedure|a deployment|a database|the requests))/,
+  any: /^This flowchart (?:is not about a control plane|shows (?:a procedure|a deployment|a database|an application’s))/,
 };
 
 beforeAll(async () => {

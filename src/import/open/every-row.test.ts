@@ -149,7 +149,7 @@ it('names comments of a hosts file that divide the masters', async () => {
 it.each([
   ['“cp-1, master, Paris”', 'Paris: 2 masters, 60 workers\nLyon: 1 master\netcd is stacked'],
   ['2000 rows', masters + 'w1,worker,10.0.0.3,York\n'.repeat(2_100)],
-  ['40 filled columns', masters.replaceAll('\n', `${',x'.repeat(44)}\n`)],
+  ['40 non-empty columns', masters.replaceAll('\n', `${',x'.repeat(44)}\n`)],
   ['terraform show -json', 'variable "zones" {\n  default = ["a", "b"]\n}\n'],
 ])('refuses with the reason: %s', async (reason, text) => {
   await expect(importHostList(text)).rejects.toThrow(reason);

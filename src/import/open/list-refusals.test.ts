@@ -48,12 +48,12 @@ const masterTables = (...tables: (readonly [heading: string, names: string])[]):
 
 it.each([
   ['No rows', 'name,role'],
-  ['list of pods', 'NAME READY STATUS RESTARTS\netcd-1 1/1 Running 0'],
-  ['not sentences', 'Paris: 2 masters'],
-  ['Several tables', masterTables(['# Oslo', 'a1 a2 a3'], ['# Bergen', 'b1'])],
-  ['Several tables', masterTables(['# Oslo', 'a1'], ['# Bergen', 'b1'])],
-  ['Several tables', masterTables(['# Oslo', 'a1 a2'], ['# Bergen', 'a1'])],
-  ['Several tables', masterTables(['# Masters', 'a1 a2'], ['# Control plane', 'b1'])],
+  ['a pod list', 'NAME READY STATUS RESTARTS\netcd-1 1/1 Running 0'],
+  ['looks like prose', 'Paris: 2 masters'],
+  ['several tables', masterTables(['# Oslo', 'a1 a2 a3'], ['# Bergen', 'b1'])],
+  ['several tables', masterTables(['# Oslo', 'a1'], ['# Bergen', 'b1'])],
+  ['several tables', masterTables(['# Oslo', 'a1 a2'], ['# Bergen', 'a1'])],
+  ['several tables', masterTables(['# Masters', 'a1 a2'], ['# Control plane', 'b1'])],
   ['A line in the list', `a1,${'x'.repeat(20_000)}`],
 ])('refuses a text with “%s”', (reason, text) => {
   expect(() => parsePastedTable(text)).toThrow(reason);

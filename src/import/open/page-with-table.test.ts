@@ -63,7 +63,7 @@ describe.each([withAddresses, withoutAddresses, withoutOuterBars])('the table %o
 
   it('is named in the syntax error of a diagram', async () => {
     await expect(outcomeOf(table(3), fenced('flowchart TB\n a[open'))).rejects.toThrow(
-      'table in line 3',
+      'table at line 3',
     );
   });
 });
@@ -104,7 +104,7 @@ it('names only a contradicting table beside an embedded design', async () => {
   expect((await outcomeOf(withAddresses(3), fenced(out))).requests).toEqual([]);
   expect(await outcomeOf(withAddresses(2), fenced(out))).toMatchObject({
     marks: [],
-    requests: [expect.stringContaining('table in line 3')],
+    requests: [expect.stringContaining('table at line 3')],
   });
 });
 

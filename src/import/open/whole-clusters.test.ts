@@ -48,7 +48,7 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
   ],
   'k0sctl-vip': [survives, [], { endpoints: ['kube-vip 10.0.0.10', 'node-proxy'] }],
   'k3s-agents': [
-    /^Survives the loss of any one host for the nodes /,
+    /^Survives the loss of any one host \(nodes fail over, /,
     [],
     { endpoints: ['node-proxy'], ...installedBy('k3s') },
   ],
@@ -61,9 +61,13 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
     outageVerdict('nothing is listening on port 8443 on api-vip'),
     ['control-plane/endpoint-port'],
   ],
-  'kubespray-external': [/, if a redundant load balancer answers at/, [], installedBy('kubespray')],
+  'kubespray-external': [
+    /, if \S+ is served by a redundant load balancer/,
+    [],
+    installedBy('kubespray'),
+  ],
   'kubespray-node-proxy': [
-    /^Survives the loss of any one host for the nodes /,
+    /^Survives the loss of any one host \(nodes fail over, /,
     [],
     { topology: { cluster: { serviceSubnets: ['10.233.0.0/18'] } } },
   ],
@@ -110,7 +114,7 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
     installedBy('rke2'),
   ],
   'rke2-readyz': [
-    outageVerdict('the health check on lb1 fails on rs1, rs2, rs3'),
+    outageVerdict('health checks from lb1 to rs1, rs2, rs3 fail'),
     ['lb/readyz-anonymous'],
   ],
   'rke2-stopped': [/^Fails if kube-apiserver on srv1 stops/, ['lb/kube-vip-stays']],
@@ -134,7 +138,7 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
     [],
     { masters: { length: 2 } },
   ],
-  'unseen-endpoint': [/, if a redundant load balancer answers at 10\.30\.0\.10/, []],
+  'unseen-endpoint': [/, if 10\.30\.0\.10 is served by a redundant load balancer/, []],
 };
 
 it.each(Object.entries(clusters))('judges %s', async (name, [verdict, alarms, facts]) => {

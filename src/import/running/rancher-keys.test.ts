@@ -51,7 +51,7 @@ it.each([
   ['k0s', 'masters'],
 ] as const)('says that it cannot compare the nodes of %s (%s)', async (installer, front) => {
   const { text } = await compareEdited(installer, (_, content) => content, front);
-  expect(text).toContain('Quorate cannot compare');
+  expect(text).toContain('configs with a design. Import them into a new file');
   expect(text).not.toContain('collect.sh');
 });
 

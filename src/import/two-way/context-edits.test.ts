@@ -26,7 +26,9 @@ it.each([
 ])('says that the edit of %s changes nothing', async (from, to) => {
   const { design } = await readBack(true, (text) => text.replace(from, to));
   expect(design?.topology).toEqual(withServices);
-  expect(design?.notes.map((each) => renderMessage(each, 'en')).join()).toMatch(/^Editing the/);
+  expect(design?.notes.map((each) => renderMessage(each, 'en')).join()).toMatch(
+    /^Editing the “Context” view/,
+  );
 });
 
 it('reads no host from the view Context without its design', async () => {

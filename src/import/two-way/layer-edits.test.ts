@@ -172,10 +172,10 @@ it('does not store the mask of a name that the diagram shortens', async () => {
 });
 
 it.each([
-  ['needs 2 of 3', 'needs 1 of 3', 'changes nothing'],
-  ['3 in zone-a', '5 in zone-a', 'changes nothing'],
-  ['lb-2<br/>in zone-b', 'lb-2<br/>zone-c', 'is unclear'],
-  ['lb-2<br/>in zone-b', 'lb-2 in zone-c', 'is unclear'],
+  ['needs 2 of 3', 'needs 1 of 3', 'has no effect'],
+  ['3 in zone-a', '5 in zone-a', 'has no effect'],
+  ['lb-2<br/>in zone-b', 'lb-2<br/>zone-c', 'was not recognised'],
+  ['lb-2<br/>in zone-b', 'lb-2 in zone-c', 'was not recognised'],
   ['10.0.0.100', '10.0.0.300', 'not an IP address'],
   [':::dbclass\n', ':::dbclass\nmaster-1(cp-4)\n', 'two lines of the text use its ID'],
   ['(VIP)', '(kube-vip)', 'keeps its role'],

@@ -31,7 +31,7 @@ it.each([
 it('adds no member before the lost one is removed', () => {
   const { titles } = planWithTexts(externalDesign(3), externalDesign(5), ['host-e2']);
   expect(titles.filter((title) => title.includes('etcd-'))).toEqual([
-    'Remove the leftovers of etcd-2',
+    'Remove the lost host etcd-2 from the cluster',
     'Add etcd member etcd-2',
     'Add etcd member etcd-4',
     'Add etcd member etcd-5',

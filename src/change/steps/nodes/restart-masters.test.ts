@@ -45,7 +45,7 @@ it('gives masters the kubeadm settings that an import kept, if they differ', () 
   expect(plan.files[0]?.topology.cluster.kubeadm).toEqual({
     ClusterConfiguration: { encryptionAlgorithm: 'ECDSA-P256' },
   });
-  expect(steps('prepare')[0]?.run).toContain('design: encryptionAlgorithm: ECDSA-P256. If one');
+  expect(steps('prepare')[0]?.run).toContain('design: encryptionAlgorithm: ECDSA-P256. If the');
 });
 
 it('turns on the audit log after the policy is on every master', () => {

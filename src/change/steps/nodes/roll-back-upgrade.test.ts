@@ -20,7 +20,7 @@ function rollbackOf(design: Topology, from: string, to: string): string {
 
 it('warns, then checks, then takes every kubelet back, and only then stops the API', () => {
   const undo = rollbackOf(stacked().build(), '1.35.2', '1.36.2');
-  expect(undo).toMatch(/^A rollback loses all writes.*no downgrade.*finish the upgrade/);
+  expect(undo).toMatch(/^A rollback loses all writes.*not support downgrades.*finish the upgrade/);
   const order = [
     'cksum </var/backups/etcd/restore.db',
     '--dry-run',

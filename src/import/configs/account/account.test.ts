@@ -127,7 +127,7 @@ it('lacks no host whose name a script completes', async () => {
 it('names the files that no reader knows', async () => {
   const { leftOut, notes } = await importFiles({ ...inventory, LICENSE: 'Free to use.\n' });
   expect(leftOut).toEqual([]);
-  expect(notes).toContain('not known config files: LICENSE');
+  expect(notes).toContain('not supported config files: LICENSE');
 });
 
 it('changes no problem', async () => {

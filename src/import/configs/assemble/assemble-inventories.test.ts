@@ -33,7 +33,7 @@ it('adds a worker to a master that runs pods, and names etcd like its members', 
     expect.stringMatching(/etcd version/),
     expect.stringMatching(/controlPlaneEndpoint/),
     expect.stringMatching(/kubernetesVersion/),
-    expect.stringMatching(/podSubnet, serviceSubnet. The defaults of Kubespray/),
+    expect.stringMatching(/podSubnet, serviceSubnet, so it uses the Kubespray defaults/),
   ]);
 });
 

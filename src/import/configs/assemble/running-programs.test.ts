@@ -273,7 +273,7 @@ spec:
 describe('a load balancer in Terraform', () => {
   it.each([
     [['a'], /^Fails if master-1 is lost/],
-    [['d'], /^No request reaches/],
+    [['d'], /^The API is unavailable/],
     [
       ['a', 'b', 'c', 'd'],
       /^Survives the loss of any one host or zone, if etcd runs on the masters$/,

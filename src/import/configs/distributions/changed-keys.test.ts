@@ -133,7 +133,7 @@ describe('keys that the export would drop or change', () => {
   it('are repeated before the copy', async () => {
     const { topology } = await importFiles(servers('rke2', 'profile: cis'));
     expect(exported(topology, 'README.md')).toMatch(
-      /Existing files[^#]*`profile`[^#]*sh tools\/copy\.sh/,
+      /Existing files are overwritten[^#]*`profile`[^#]*sh tools\/copy\.sh/,
     );
   });
 

@@ -60,7 +60,7 @@ describe('config.yaml of k3s and RKE2', () => {
       'config.yaml': 'server: https://10.0.0.100:9345\nnode-name: node-2\n',
     });
     expect(design).toMatchObject({ masters: [], workers: [] });
-    expect(design.notes).toContain('this file');
+    expect(design.notes).toContain('could belong to either a server or an agent');
   });
 
   it('reads an external etcd, and names another database without its password', async () => {

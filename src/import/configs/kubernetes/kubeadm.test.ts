@@ -136,7 +136,7 @@ nodeRegistration: { name: NAME }
     expect(notes).toEqual([
       expect.stringMatching(/^1 .*no controlPlaneEndpoint/),
       expect.stringMatching(/^3 .*room for only one node/),
-      expect.stringMatching(/^5 .*controllerManager.extraArgs as a list/),
+      expect.stringMatching(/^5 .*controllerManager.extraArgs to be a list/),
       expect.stringMatching(/^6 .*10.244.0.0\/24.*cluster-cidr 10.0.0.0\/16/),
       expect.stringMatching(/^7 .*timeoutForControlPlane/),
     ]);

@@ -135,7 +135,9 @@ it('lists other services of the load balancer, which the export would drop', () 
   const web = (port: number) =>
     `listen web-${port}\n  bind *:${port}\n  server w1 10.0.0.31:${port}\n`;
   const { notes } = readProxy(usual + web(80) + web(443));
-  expect(notes).toContainEqual(expect.stringMatching(/^26 It also serves web-80, web-443,/));
+  expect(notes).toContainEqual(
+    expect.stringMatching(/^26 This HAProxy also serves web-80, web-443,/),
+  );
   expect(haproxyReader.read(usual + web(80), 'haproxy.cfg')).toHaveProperty(
     'notes',
     expect.arrayContaining([expect.objectContaining({ isAlwaysShown: true })]),

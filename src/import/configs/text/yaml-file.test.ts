@@ -44,7 +44,7 @@ it('treats no-break spaces as spaces and reports them', () => {
 it('reports the line of a tab and of a syntax error', () => {
   expect(() => readYaml('a:\n\tb: 1\n')).toThrow(/^2 YAML does not allow tabs/);
   expect(() => readYaml('a: 1\nb: "open\n')).toThrow(/Invalid YAML/);
-  expect(() => readYaml(`a: ${'['.repeat(200)}`)).toThrow(/100 nested levels/);
+  expect(() => readYaml(`a: ${'['.repeat(200)}`)).toThrow(/100 levels deep/);
 });
 
 it('resolves aliases, even recursive ones', () => {

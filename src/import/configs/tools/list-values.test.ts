@@ -90,7 +90,7 @@ const doubtful: Record<string, readonly [text: string, point: RegExp]> = {
   ],
   'a slash as a role': [
     sound.replace('10 | VIP', '10 | /').replace('api-vip', 'front'),
-    /does not give a role/,
+    /does not give a role for front/,
   ],
 };
 

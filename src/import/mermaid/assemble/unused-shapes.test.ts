@@ -110,7 +110,7 @@ describe('hypervisors with lines', () => {
     expect(inEnglish(verdictOf(topology).sentence)).toMatch(/^Fails if Proxmox node A is lost/);
     expect([hostNames(topology).length, topology.metadata.description]).toEqual([3, '']);
     expect(shapes.filter(({ readAs }) => readAs === 'hypervisor')).toHaveLength(2);
-    expect(notes.map(inEnglish).join()).not.toMatch(/Proxmox|runs|no regions/);
+    expect(notes.map(inEnglish).join()).not.toMatch(/Proxmox|runs|any regions/);
   });
 
   it('are several even if they have one label', async () => {
