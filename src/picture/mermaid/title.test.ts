@@ -29,7 +29,7 @@ it('says in the caption what the verdict needs from the network, and names the v
   const caption = captionOf(index, { language: 'en' });
   const textOf = (components: boolean) =>
     drawViewWithPanelOptions(index, 'cluster', { language: 'en', components, caption }).text;
-  expect(textOf(false)).toMatch(/^quorate-verdict\[.*Needs one VLAN/m);
+  expect(textOf(false)).toMatch(/^quorate-verdict\[.*Needs one(?: |<br\/>)VLAN/m);
   expect(textOf(false)).not.toMatch(/region-1|etcd-1/);
   expect(textOf(false).length).toBeLessThan(2_000);
   expect(textOf(true)).toMatch(/^title: .* · Components"$[^]*needs 2 of 3/m);

@@ -170,14 +170,14 @@ describe('parts that no file names', () => {
       'masters',
     );
     expect(printedVerdict(design)).toContain(
-      'If there are more masters and there is a second load balancer: Survives the loss of any one host.',
+      'If there are more masters, and there is a second load balancer: Survives the loss of any one host.',
     );
   });
 
   it('takes etcd to be on the masters, and says so', () => {
     const design = topology().stacked(1).loadBalancers(2).vip('10.0.0.100');
     expect(printedVerdict(listing(design, 'masters', 'etcd-placement'))).toContain(
-      'If there are more masters and etcd runs on the masters: Survives the loss of any one host.',
+      'If there are more masters, and etcd runs on the masters: Survives the loss of any one host.',
     );
   });
 
