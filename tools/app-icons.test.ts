@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { drawIcons } from './app-icons.mjs';
+import { drawIcons } from './app-icons.ts';
 
 const folder = path.resolve(import.meta.dirname, '..', 'public');
 interface Icon {

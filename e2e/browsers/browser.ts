@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { findProgram, type ProgramName } from '../../tools/check/tools.mjs';
+import { findProgram, type ProgramName } from '../../tools/check/tools.ts';
 
 /** The commands that the tests need: the path of each in WebDriver, and its name in Firefox. */
 export const driverCommands = {

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import path from 'node:path';
 import { marked } from 'marked';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { findProgram, type ProgramName } from '../../tools/check/tools.mjs';
+import { findProgram, type ProgramName } from '../../tools/check/tools.ts';
 import { bundledFontFile } from '../../src/cli/picture/bundled-font.ts';
 import { templates } from '../../src/design/model/templates/registry.ts';
 import { commandLine } from './command-line.ts';

@@ -11,9 +11,9 @@ import { commandLine } from './command-line.ts';
 const root = path.resolve(import.meta.dirname, '../..');
 const { folder, quorate } = commandLine();
 
-/** Runs `start.mjs` until it is ready or has ended. `status` is null while it runs. */
+/** Runs `start.ts` until it is ready or has ended. `status` is null while it runs. */
 async function npmStart(...options: string[]) {
-  const start = spawn(process.execPath, [path.join(folder, 'tools/start.mjs'), ...options], {
+  const start = spawn(process.execPath, [path.join(folder, 'tools/start.ts'), ...options], {
     env: { ...process.env, CI: 'true' },
   });
   onTestFinished(() => void start.kill());
@@ -32,7 +32,7 @@ async function npmStart(...options: string[]) {
 
 describe('npm start', () => {
   beforeEach(() => {
-    // `start.mjs` runs in a copy, so that it never rebuilds the `dist` that other tests read.
+    // `start.ts` runs in a copy, so that it never rebuilds the `dist` that other tests read.
     if (existsSync(path.join(folder, 'dist'))) return;
     cpSync(path.join(root, 'tools'), path.join(folder, 'tools'), { recursive: true });
     symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'), 'junction');

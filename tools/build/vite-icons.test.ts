@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { strokesOf } from './vite-icons.mjs';
+import { strokesOf } from './vite-icons.ts';
 
 it('draws each shape of an icon as a path that can follow another one', () => {
   expect(strokesOf('path', { d: 'M3 4h5' })).toBe('M3 4h5');

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { indexSections, type ManualSection } from '../../src/page/manual/search-index.ts';
 import { requiredLanguageCases } from '../../src/testing/texts/may-lack-chinese.ts';
 import { rules } from '../../src/verdict/diagnostics/registry.ts';
-import { manualTexts } from './vite-manual.mjs';
+import { manualTexts } from './vite-manual.ts';
 
 const files = manualTexts();
 const sectionsIn = (language: string) =>

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { templateById } from '../../src/design/model/templates/registry.ts';
-import { pageTexts } from './vite-page-texts.mjs';
+import { pageTexts } from './vite-page-texts.ts';
 
 const file = path.resolve(import.meta.dirname, '../../src/locales/zh.json');
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withScript, withStyles } from './vite-prerender.mjs';
+import { withScript, withStyles } from './vite-prerender.ts';
 
 const built =
   '<head><script type="module" crossorigin src="./assets/index-1.js"></script>' +

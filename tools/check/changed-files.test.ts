@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { changedFiles, testsBeside } from './changed-files.mjs';
+import { changedFiles, testsBeside } from './changed-files.ts';
 
 it('takes edited, deleted and new files, or else those of the last commit', () => {
   const root = mkdtempSync(path.join(tmpdir(), 'quorate-'));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { closingLines, tallyPlaywright, tallyVitest } from './test-reports.mjs';
+import { closingLines, tallyPlaywright, tallyVitest } from './test-reports.ts';
 
 describe('vitest report', () => {
   const result = (status: string, title: string, meta = {}) => ({

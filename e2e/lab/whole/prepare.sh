@@ -62,7 +62,7 @@ stage_addons() {
 }
 stage_programs() {
     if [ "$release" = "$built" ]; then
-        QUORATE_LAB_TOOLS=$bin node "$here/../../../tools/lab/lab-tools.mjs" --whole
+        QUORATE_LAB_TOOLS=$bin node "$here/../../../tools/lab/lab-tools.ts" --whole
         install -m 755 "$bin/kubeadm" "$bin/kubectl" "$services/usr/bin/"
     else
         [ -x "$bin/kubelet" ] || micromamba create -q -y -p "${bin%/bin}" -c conda-forge kubernetes-{node,server,client}="$release"

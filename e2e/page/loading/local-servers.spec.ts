@@ -2,7 +2,7 @@ import { setDefaultResultOrder } from 'node:dns';
 import type { AddressInfo } from 'node:net';
 import { preview } from 'vite';
 import { serveStaticFolder } from '../../../src/cli/serve/page-server.ts';
-import { removeServiceWorker } from '../../../tools/build/vite-no-worker.mjs';
+import { removeServiceWorker } from '../../../tools/build/vite-no-worker.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { DIST } from '../../support/static-server.ts';
 

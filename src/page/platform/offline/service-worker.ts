@@ -1,4 +1,4 @@
-/** Caches the build on this device. `tools/build/vite-offline.mjs` prepends the manifest. */
+/** Caches the build on this device. `tools/build/vite-offline.ts` prepends the manifest. */
 import { createOfflineCache, type OfflineManifest } from './offline-cache.ts';
 import { entryScriptsOfOpenPages, type WorkerMessage } from './protocol.ts';
 

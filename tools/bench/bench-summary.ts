@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { build } from 'vite';
-import { ROOT, runBenchmark } from './bench-tools.mjs';
+import { ROOT, runBenchmark } from './bench-tools.ts';
 
 const PAGES = ['docs/development/performance.md', 'docs/development/performance.zh-CN.md'];
 const MARKS = /(?<=<!-- figures:start -->)[^]*(?=<!-- figures:end -->)/;

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { classicScript } from './classic-script.mjs';
+import { classicScript } from './classic-script.ts';
 
 const WORKER = 'service-worker.js';
 

@@ -15,10 +15,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import path from 'node:path';
 import { build } from 'vite';
-import { benchSummary, buildBothPages, measurePanels, measureTyping } from './bench-summary.mjs';
-import { ROOT, runBenchmark, printedTable } from './bench-tools.mjs';
-import { findBrowser } from '../check/browser.mjs';
-import { which } from '../check/tools.mjs';
+import { benchSummary, buildBothPages, measurePanels, measureTyping } from './bench-summary.ts';
+import { ROOT, runBenchmark, printedTable } from './bench-tools.ts';
+import { findBrowser } from '../check/browser.ts';
+import { which } from '../check/tools.ts';
 
 const MINUTES = 60_000;
 const SCRAM_RUNS = 5;

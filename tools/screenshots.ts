@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { chromium } from '@playwright/test';
 import { preview } from 'vite';
-import { findBrowser } from './check/browser.mjs';
+import { findBrowser } from './check/browser.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '..');
 /** @param {string} file */

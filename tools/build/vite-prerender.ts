@@ -7,9 +7,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import react from '@vitejs/plugin-react';
 import { build } from 'vite';
-import { classicScript } from './classic-script.mjs';
-import { drawnIcons } from './vite-icons.mjs';
-import { pageTexts } from './vite-page-texts.mjs';
+import { classicScript } from './classic-script.ts';
+import { drawnIcons } from './vite-icons.ts';
+import { pageTexts } from './vite-page-texts.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 const SCRIPT = 'first-look.js';

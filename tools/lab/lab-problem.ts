@@ -1,4 +1,4 @@
-import { findProgram } from '../check/tools.mjs';
+import { findProgram } from '../check/tools.ts';
 
 /** Programs that the lab requires. */
 const NEEDED = /** @type {const} */ ([

@@ -3,7 +3,7 @@ import path from 'node:path/posix';
 import { decodeHTML } from 'entities';
 import { Marked, Renderer } from 'marked';
 import { headingAnchor } from '../../src/format/markdown.ts';
-import { embedPolicy } from './vite-csp.mjs';
+import { embedPolicy } from './vite-csp.ts';
 
 /** The texts around a page, by the language's tag. `other` names the other language. */
 const TEXTS = {

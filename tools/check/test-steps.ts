@@ -3,10 +3,10 @@
  * `npm test -- --all`.
  */
 import path from 'node:path';
-import { labProblem } from '../lab/lab-problem.mjs';
-import { findTestBrowser } from './browser.mjs';
-import { RESULTS } from './run-step.mjs';
-import { missingCondaPackages, missingPackages, which } from './tools.mjs';
+import { labProblem } from '../lab/lab-problem.ts';
+import { findTestBrowser } from './browser.ts';
+import { RESULTS } from './run-step.ts';
+import { missingCondaPackages, missingPackages, which } from './tools.ts';
 
 /**
  * @typedef {object} Step
@@ -35,7 +35,7 @@ function vitest(title, script) {
   // Relative paths, because the folder's name can have spaces or signs that cmd.exe interprets.
   const args = [
     '--reporter=default',
-    '--reporter=./tools/check/timed-json-reporter.mjs',
+    '--reporter=./tools/check/timed-json-reporter.ts',
     `--outputFile.json=${path.relative(path.dirname(RESULTS), report)}`,
     '--allowOnly=false',
   ];
@@ -125,7 +125,7 @@ export function deepSuite() {
   };
 }
 
-/** @returns {Suite} The steps of both suites. `test.mjs` runs their common build once. */
+/** @returns {Suite} The steps of both suites. `test.ts` runs their common build once. */
 export function wholeSuite() {
   const deep = deepSuite();
   return { ...deep, phases: [...quickSuite().phases, ...deep.phases] };

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { htmlFile, manualPage } from './manual-page.mjs';
-import { generateFiles } from './rule-files.mjs';
-import { manualContents } from './vite-manual.mjs';
+import { htmlFile, manualPage } from './manual-page.ts';
+import { generateFiles } from './rule-files.ts';
+import { manualContents } from './vite-manual.ts';
 
 /** The designer's code imports these files. Git ignores them. */
 const EXAMPLES = path.resolve(import.meta.dirname, '../../src/page/features/rules/examples');

@@ -1,6 +1,6 @@
 /**
  * Finds the programs that the tests need, and says what to install if one is missing. Only
- * `setup-tools.mjs` installs anything.
+ * `setup-tools.ts` installs anything.
  */
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
@@ -71,7 +71,7 @@ export const PROGRAM_NAMES = /** @type {ProgramName[]} */ (Object.keys(PROGRAMS)
 /** Contain daemons and network tools, but are not on the PATH of ordinary users. */
 const SYSTEM_DIRECTORIES = ['/usr/local/sbin', '/usr/sbin', '/sbin'];
 
-/** Where `setup-tools.mjs` installs the packages of conda-forge. */
+/** Where `setup-tools.ts` installs the packages of conda-forge. */
 export const CONDA_PREFIX = path.resolve(
   import.meta.dirname,
   '../../node_modules/.cache/quorate-conda',

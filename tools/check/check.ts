@@ -4,8 +4,8 @@
  */
 import path from 'node:path';
 import { createVitest } from 'vitest/node';
-import { changedFiles, isLongTest, testsBeside } from './changed-files.mjs';
-import { runQuietly } from './run-step.mjs';
+import { changedFiles, isLongTest, testsBeside } from './changed-files.ts';
+import { runQuietly } from './run-step.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { marked } from 'marked';
 import { lookup } from 'mrmime';
-import { classicScript } from './classic-script.mjs';
-import { htmlFile, languageOf, manualPage, pageIn, searchableSections } from './manual-page.mjs';
+import { classicScript } from './classic-script.ts';
+import { htmlFile, languageOf, manualPage, pageIn, searchableSections } from './manual-page.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 const STYLES = ['src/page/ui/theme.css', 'src/page/manual/manual.css'];
@@ -22,7 +22,7 @@ const manualPath = (file) => `manual/${htmlFile(file.replace(/^docs\//, ''))}`;
  * The tables of a page that have a link to another page at the start of each row.
  *
  * @param {string} file
- * @returns {import('./manual-page.mjs').PageGroup[]}
+ * @returns {import('./manual-page.ts').PageGroup[]}
  */
 function tablesOfPages(file) {
   return marked.lexer(read(file)).flatMap((token) => {
@@ -39,7 +39,7 @@ function tablesOfPages(file) {
 
 /** The list of pages in each language, as the front page and the index of the reference give it. */
 export function manualContents() {
-  const contentsIn = (/** @type {import('./manual-page.mjs').Language} */ language) => {
+  const contentsIn = (/** @type {import('./manual-page.ts').Language} */ language) => {
     const reference = pageIn('docs/reference/README.md', language);
     const title = /^# (.*)/.exec(read(reference))?.[1] ?? '';
     return [

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { chromium } from '@playwright/test';
-import { isExecutable, commandOutput, which } from './tools.mjs';
+import { isExecutable, commandOutput, which } from './tools.ts';
 
 /** Name of the Debian package and its program. */
 const HEADLESS_SHELL = 'chromium-headless-shell';

@@ -1,6 +1,6 @@
 /**
  * `npm test` runs the checks and the tests of the main job. `npm run test:deep`
- * runs all others, and `npm test -- --all` runs both. `test-steps.mjs` has their steps.
+ * runs all others, and `npm test -- --all` runs both. `test-steps.ts` has their steps.
  *
  * If a step fails, the others still run, unless they need its result. At the end, there are the ten
  * slowest files of each step, a table of all steps, lists of what failed and of what did not run and why, and the number of passed and
@@ -9,13 +9,13 @@
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { RESULTS, runQuietly, runScript } from './run-step.mjs';
-import { closingLines, readReport } from './test-reports.mjs';
-import { deepSuite, quickSuite, wholeSuite } from './test-steps.mjs';
+import { RESULTS, runQuietly, runScript } from './run-step.ts';
+import { closingLines, readReport } from './test-reports.ts';
+import { deepSuite, quickSuite, wholeSuite } from './test-steps.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 
-/** @typedef {import('./test-steps.mjs').Step} Step */
+/** @typedef {import('./test-steps.ts').Step} Step */
 
 /**
  * @typedef {object} Result

@@ -6,7 +6,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { findBrowser, findHeadlessShell, findTestBrowser } from './browser.mjs';
+import { findBrowser, findHeadlessShell, findTestBrowser } from './browser.ts';
 import {
   CONDA_PREFIX,
   PROGRAM_NAMES,
@@ -14,7 +14,7 @@ import {
   missingCondaPackages,
   missingPackages,
   which,
-} from './tools.mjs';
+} from './tools.ts';
 
 const onlyBrowser = process.argv.includes('--browser');
 const programs = onlyBrowser ? [] : PROGRAM_NAMES;
