@@ -9,20 +9,15 @@ const PUBLIC = path.resolve(import.meta.dirname, '..', 'public');
 /** The system crops a maskable icon to its own shape. The inner 80% always stay visible. */
 const SAFE = 0.8;
 
-/**
- * The icons by their path below public/, as PNG.
- *
- * @returns {ReadonlyMap<string, Buffer>}
- */
-export function drawIcons() {
+/** The icons by their path below public/, as PNG. */
+export function drawIcons(): ReadonlyMap<string, Buffer> {
   const svg = readFileSync(path.join(PUBLIC, 'favicon.svg'), 'utf8');
   const edge = (32 * (1 / SAFE - 1)) / 2;
   const box = `viewBox="${-edge} ${-edge} ${32 + 2 * edge} ${32 + 2 * edge}"`;
   const ground = /fill="(#[0-9a-f]{6})"/.exec(svg)?.[1];
   if (ground === undefined) throw new Error('favicon.svg has no ground to fill the square with');
   const filled = svg.replace('viewBox="0 0 32 32"', box);
-  /** @type {(text: string, width: number, background?: string) => Buffer} */
-  const png = (text, width, background) =>
+  const png = (text: string, width: number, background?: string): Buffer =>
     new Resvg(text, {
       fitTo: { mode: 'width', value: width },
       ...(background !== undefined && { background }),

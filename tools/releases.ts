@@ -13,23 +13,14 @@ import { format } from 'oxfmt';
 const folder = 'src/design/model/releases';
 const table = JSON.parse(readFileSync(`${folder}/releases.json`, 'utf8'));
 
-/**
- * Runs `go` outside the repository, where it finds no go.mod.
- *
- * @param {string[]} args
- */
-function go(...args) {
+/** Runs `go` outside the repository, where it finds no go.mod. */
+function go(...args: string[]) {
   return execFileSync('go', args, { cwd: tmpdir(), encoding: 'utf8', timeout: 300_000 });
 }
 
-/**
- * Returns the patches of each minor version of a module, without pre-releases.
- *
- * @param {string} module
- */
-function patchesOf(module) {
-  /** @type {Map<number, number[]>} */
-  const minors = new Map();
+/** Returns the patches of each minor version of a module, without pre-releases. */
+function patchesOf(module: string) {
+  const minors = new Map<number, number[]>();
   for (const version of go('list', '-m', '-versions', module).split(/\s+/)) {
     const match = /^v\d+\.(\d+)\.(\d+)$/.exec(version);
     if (match === null) continue;
@@ -42,17 +33,12 @@ function patchesOf(module) {
   return minors;
 }
 
-/**
- * Reads the versions of etcd and the pause image in the source of kubeadm 1.MINOR.PATCH.
- *
- * @param {number} minor
- * @param {number} patch
- */
-function kubeadmOf(minor, patch) {
+/** Reads the versions of etcd and the pause image in the source of kubeadm 1.MINOR.PATCH. */
+function kubeadmOf(minor: number, patch: number) {
   const module = `k8s.io/kubernetes@v1.${minor}.${patch}`;
   const { Dir } = JSON.parse(go('mod', 'download', '-json', module));
   const source = readFileSync(join(Dir, 'cmd/kubeadm/app/constants/constants.go'), 'utf8');
-  const constant = (/** @type {string} */ name) => {
+  const constant = (name: string) => {
     const value = new RegExp(`\\b${name}\\s*=\\s*"(\\d+(?:\\.\\d+)+)`).exec(source)?.[1];
     if (value === undefined) throw new Error(`${module} has no ${name}`);
     return value;
@@ -66,14 +52,14 @@ function kubeadmOf(minor, patch) {
 
 /**
  * Adds what has changed since the last known patch. Usually the newest patch shows that nothing has.
- *
- * @param {number} minor
- * @param {{ from: number; etcd: string; leastEtcd: string; pause: string }[]} known
- * @param {number[]} patches
  */
-function kubeadmHistory(minor, known, patches) {
+function kubeadmHistory(
+  minor: number,
+  known: { from: number; etcd: string; leastEtcd: string; pause: string }[],
+  patches: number[],
+) {
   const history = [...known];
-  const changes = (/** @type {number} */ patch) => {
+  const changes = (patch: number) => {
     const found = kubeadmOf(minor, patch);
     const last = history.at(-1);
     return isDeepStrictEqual({ ...last, ...found }, last) ? undefined : found;

@@ -6,49 +6,40 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { chromium } from '@playwright/test';
+import { chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
 import { findBrowser } from './check/browser.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '..');
-/** @param {string} file */
-const read = (file) => readFileSync(path.join(ROOT, file), 'utf8');
+const read = (file: string) => readFileSync(path.join(ROOT, file), 'utf8');
 const [, HOSTS = ''] = /```csv\n([^`]+)/.exec(read('docs/first-cluster.md')) ?? [];
-/** @type {Record<string, string>} */
-const CHINESE = JSON.parse(read('src/locales/zh.json'));
+const CHINESE: Record<string, string> = JSON.parse(read('src/locales/zh.json'));
 /** GitHub shows a picture at most about 830 px wide, so a wider window makes its text too small. */
 const WIDTH = 1140;
 const ENDINGS = { 'en-US': '.webp', 'zh-CN': '.zh-CN.webp' };
 
-/** @typedef {import('@playwright/test').Page} Page */
+const press = (page: Page, action: string): Promise<void> =>
+  page.locator(`[data-action=${action}]`).first().click();
 
-/** @type {(page: Page, action: string) => Promise<void>} */
-const press = (page, action) => page.locator(`[data-action=${action}]`).first().click();
+const click = (page: Page, name: RegExp): Promise<void> =>
+  page.getByRole('button', { name }).first().click();
 
-/** @type {(page: Page, name: RegExp) => Promise<void>} */
-const click = (page, name) => page.getByRole('button', { name }).first().click();
+/** Matches the end of a label, in both languages. */
+const label = (text: string): RegExp => new RegExp(`(?:${text}|${CHINESE[text]})$`);
 
-/** @type {(text: string) => RegExp} Matches the end of a label, in both languages. */
-const label = (text) => new RegExp(`(?:${text}|${CHINESE[text]})$`);
-
-/** @type {(page: Page, name: RegExp, value: string) => Promise<void>} */
-async function enter(page, name, value) {
+async function enter(page: Page, name: RegExp, value: string): Promise<void> {
   await page.getByRole('textbox', { name }).fill(value);
   await page.keyboard.press('Enter');
 }
 
-/** @type {(page: Page, rows: string) => Promise<void>} */
-async function paste(page, rows) {
+async function paste(page: Page, rows: string): Promise<void> {
   await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(rows)})`);
   await page.keyboard.press('ControlOrMeta+v');
   await click(page, /7 rows|7 行/);
 }
 
-/**
- * Each walk begins on the empty page, and takes pictures on its way.
- * @type {((page: Page, picture: (name: string) => Promise<void>) => Promise<void>)[]}
- */
-const WALKS = [
+/** Each walk begins on the empty page, and takes pictures on its way. */
+const WALKS: ((page: Page, picture: (name: string) => Promise<void>) => Promise<void>)[] = [
   async function firstCluster(page, picture) {
     await press(page, 'show-library');
     await click(page, /^Rename|^重命名/);
@@ -106,12 +97,10 @@ const WALKS = [
   },
 ];
 
-/** @param {string[]} args */
-const quorate = (...args) =>
+const quorate = (...args: string[]) =>
   execFileSync('node', ['dist-cli/quorate.js', ...args], { cwd: ROOT, encoding: 'utf8' }).trim();
 
-/** @type {(page: Page, name: string) => Promise<void>} */
-async function openChoice(page, name) {
+async function openChoice(page: Page, name: string): Promise<void> {
   // The part of a share link after the # opens the design in every language.
   const link = `${page.url()}#${quorate('share', `docs/choices/${name}.topology.yaml`)}`;
   await page.goto('about:blank');
@@ -122,8 +111,7 @@ async function openChoice(page, name) {
     .waitFor();
 }
 
-/** @type {(page: Page, file: string) => Promise<void>} */
-async function savePicture(page, file) {
+async function savePicture(page: Page, file: string): Promise<void> {
   await page.mouse.move(0, 0);
   // The design moves into the space that the panel leaves.
   await page.waitForTimeout(2000);

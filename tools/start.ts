@@ -26,13 +26,8 @@ const SOURCES = [
   'package-lock.json',
 ];
 
-/**
- * Time of the newest change at or below a path, in milliseconds; 0 when there is none.
- *
- * @param {string} file
- * @returns {number}
- */
-function newest(file) {
+/** Time of the newest change at or below a path, in milliseconds; 0 when there is none. */
+function newest(file: string): number {
   const stat = statSync(file, { throwIfNoEntry: false });
   if (!stat) return 0;
   if (!stat.isDirectory()) return stat.mtimeMs;
@@ -45,13 +40,8 @@ function hasScreen() {
   return Boolean(process.env['DISPLAY'] ?? process.env['WAYLAND_DISPLAY']);
 }
 
-/**
- * Ends the program with `message`, and with the exit status for wrong usage.
- *
- * @param {string} message
- * @returns {never}
- */
-function refuse(message) {
+/** Ends the program with `message`, and with the exit status for wrong usage. */
+function refuse(message: string): never {
   console.error(message);
   process.exit(2);
 }
@@ -79,7 +69,7 @@ const server = await preview({
   root: ROOT,
   plugins: [removeServiceWorker()],
   preview: { open: hasScreen(), ...(port !== undefined && { port, strictPort: true }) },
-}).catch((/** @type {Error} */ error) => refuse(`Quorate cannot start: ${error.message}`));
+}).catch((error: Error) => refuse(`Quorate cannot start: ${error.message}`));
 const [address = ''] = server.resolvedUrls?.local ?? [];
 const usual = `http://localhost:${server.config.preview.port}/`;
 if (port === undefined && address !== usual) {

@@ -14,8 +14,7 @@ import { createServer } from 'vite';
 const ROOT = path.resolve(import.meta.dirname, '..');
 const checks = process.argv.includes('--check');
 
-/** @param {readonly string[]} args */
-function git(...args) {
+function git(...args: readonly string[]) {
   try {
     return execFileSync('git', args, { cwd: ROOT, encoding: 'utf8', stdio: 'pipe' }).trim();
   } catch {
@@ -33,13 +32,12 @@ const server = await createServer({
   optimizeDeps: { noDiscovery: true },
 });
 try {
-  const product = /** @type {typeof import('../src/testing/texts/product-texts.ts')} */ (
-    await server.ssrLoadModule('/src/testing/texts/product-texts.ts')
-  );
-  const { pendingTranslationTasks, updateTranslations } =
-    /** @type {typeof import('../src/testing/texts/update-translations.ts')} */ (
-      await server.ssrLoadModule('/src/testing/texts/update-translations.ts')
-    );
+  const product = (await server.ssrLoadModule(
+    '/src/testing/texts/product-texts.ts',
+  )) as typeof import('../src/testing/texts/product-texts.ts');
+  const { pendingTranslationTasks, updateTranslations } = (await server.ssrLoadModule(
+    '/src/testing/texts/update-translations.ts',
+  )) as typeof import('../src/testing/texts/update-translations.ts');
   const { chineseFile, reviewFile, textsInCode } = product;
   const code = { texts: product.englishTexts(), needed: product.requiredTranslationKeys() };
   let files = { texts: product.chineseTexts(), review: product.chineseTextsToReview() };
@@ -55,7 +53,7 @@ try {
       textsInCode(file, git('show', `${translated}:${file}`)),
     );
     files = updateTranslations(files, code, before);
-    const json = (/** @type {object} */ texts) => `${JSON.stringify(texts, null, 2)}\n`;
+    const json = (texts: object) => `${JSON.stringify(texts, null, 2)}\n`;
     writeFileSync(path.join(ROOT, chineseFile), json(files.texts));
     writeFileSync(path.join(ROOT, reviewFile), json(files.review));
   }

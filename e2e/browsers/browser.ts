@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { findProgram, type ProgramName } from '../../tools/check/tools.ts';
+import { findProgram, type TestProgram } from '../../tools/check/tools.ts';
 
 /** The commands that the tests need: the path of each in WebDriver, and its name in Firefox. */
 export const driverCommands = {
@@ -40,7 +40,7 @@ export class ProgramGroup {
   readonly home = mkdtempSync(path.join(tmpdir(), 'quorate-browser-'));
   readonly #running: ChildProcess[] = [];
 
-  start(name: ProgramName, args: readonly string[], env: NodeJS.ProcessEnv = {}): ChildProcess {
+  start(name: TestProgram, args: readonly string[], env: NodeJS.ProcessEnv = {}): ChildProcess {
     const found = findProgram(name);
     if ('missing' in found) throw new Error(found.missing);
     const child = spawn(found.path, args, {

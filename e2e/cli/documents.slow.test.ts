@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import path from 'node:path';
 import { marked } from 'marked';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { findProgram, type ProgramName } from '../../tools/check/tools.ts';
+import { findProgram, type TestProgram } from '../../tools/check/tools.ts';
 import { bundledFontFile } from '../../src/cli/picture/bundled-font.ts';
 import { templates } from '../../src/design/model/templates/registry.ts';
 import { commandLine } from './command-line.ts';
@@ -20,7 +20,7 @@ function write(file: string, content: string): void {
   writeFileSync(at(file), content);
 }
 
-function program(id: ProgramName, args: readonly string[], env = {}): string {
+function program(id: TestProgram, args: readonly string[], env = {}): string {
   const found = findProgram(id);
   if ('missing' in found) throw new Error(found.missing);
   const options = { cwd: folder, timeout: 540_000, env: { ...process.env, ...env } };

@@ -34,7 +34,9 @@ describe('npm start', () => {
   beforeEach(() => {
     // `start.ts` runs in a copy, so that it never rebuilds the `dist` that other tests read.
     if (existsSync(path.join(folder, 'dist'))) return;
-    cpSync(path.join(root, 'tools'), path.join(folder, 'tools'), { recursive: true });
+    for (const name of ['tools', 'package.json']) {
+      cpSync(path.join(root, name), path.join(folder, name), { recursive: true });
+    }
     symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'), 'junction');
     mkdirSync(path.join(folder, 'dist'));
     writeFileSync(path.join(folder, 'dist/index.html'), '');

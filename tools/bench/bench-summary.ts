@@ -5,6 +5,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { build } from 'vite';
 import { ROOT, runBenchmark } from './bench-tools.ts';
+import type { Run } from './canvas/canvas.ts';
+import type { Visit } from './first-visit.ts';
+import type { PanelOpenings } from './panels.ts';
 
 const PAGES = ['docs/development/performance.md', 'docs/development/performance.zh-CN.md'];
 const MARKS = /(?<=<!-- figures:start -->)[^]*(?=<!-- figures:end -->)/;
@@ -13,32 +16,29 @@ const ROW = /^\| ([^ |-][^|]*) \|.*$/gm;
 const RUNS = 5;
 const MINUTES = 60_000;
 
-/** @typedef {import('./canvas/canvas.ts').Run} Run */
-/** @typedef {import('./first-visit.ts').Visit} Visit */
-/** @typedef {import('./panels.ts').PanelOpenings} PanelOpenings */
-/** @typedef {'designer' | 'bare'} Page */
-/** @typedef {readonly [figure: string, ratio: string]} Figures */
+type Page = 'designer' | 'bare';
+type Figures = readonly [figure: string, ratio: string];
 
-/** @param {readonly number[]} values */
-function median(values) {
+function median(values: readonly number[]) {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
 }
 
-/** @param {number} milliseconds */
-const time = (milliseconds) =>
+const time = (milliseconds: number) =>
   milliseconds < 1000 ? `${milliseconds.toFixed(0)} ms` : `${(milliseconds / 1000).toFixed(1)} s`;
 
-/** @type {(ours: number, other: number, write?: (value: number) => string) => Figures} */
-const compared = (ours, other, write = time) => [write(ours), (ours / other).toFixed(2)];
+const compared = (
+  ours: number,
+  other: number,
+  write: (value: number) => string = time,
+): Figures => [write(ours), (ours / other).toFixed(2)];
 
-/** @type {(milliseconds: number) => Figures} */
-const alone = (milliseconds) => [time(milliseconds), ''];
+const alone = (milliseconds: number): Figures => [time(milliseconds), ''];
 
-/** @param {string} browser */
-function firstVisit(browser) {
-  /** @type {Record<Page, readonly Visit[]>} */
-  const visits = JSON.parse(runBenchmark('first-visit.js', [browser, String(RUNS)], 10));
-  const of = (/** @type {keyof Visit} */ key, /** @type {(value: number) => string} */ write) =>
+function firstVisit(browser: string) {
+  const visits: Record<Page, readonly Visit[]> = JSON.parse(
+    runBenchmark('first-visit.js', [browser, String(RUNS)], 10),
+  );
+  const of = (key: keyof Visit, write: (value: number) => string) =>
     compared(
       median(visits.designer.map((visit) => visit[key])),
       median(visits.bare.map((visit) => visit[key])),
@@ -51,22 +51,16 @@ function firstVisit(browser) {
   ];
 }
 
-/**
- * @param {string} browser
- * @param {number} hosts
- */
-function canvas(browser, hosts) {
-  /** @type {readonly Run[]} */
-  const runs = JSON.parse(
+function canvas(browser: string, hosts: number) {
+  const runs: readonly Run[] = JSON.parse(
     runBenchmark('canvas.js', [browser, String(hosts), String(RUNS), '0', 'few'], 15),
   );
-  const of = (/** @type {(page: Run[Page]) => number} */ measure) =>
+  const of = (measure: (page: Run[Page]) => number) =>
     compared(
       median(runs.map(({ designer }) => measure(designer))),
       median(runs.map(({ bare }) => measure(bare))),
     );
-  const frame = (/** @type {string} */ gesture) =>
-    of(({ measured }) => measured[gesture]?.task ?? 0);
+  const frame = (gesture: string) => of(({ measured }) => measured[gesture]?.task ?? 0);
   return {
     again: of(({ drawn }) => drawn),
     near: frame('dragClose'),
@@ -77,17 +71,13 @@ function canvas(browser, hosts) {
   };
 }
 
-/**
- * Returns the medians of typing, its commit and undo at 100 hosts.
- *
- * @param {string} browser
- */
-export function measureTyping(browser) {
-  /** @type {readonly Record<Page, Run[Page]['measured']>[]} */
-  const runs = JSON.parse(runBenchmark('typing.js', [browser, String(RUNS)], 10));
+/** Returns the medians of typing, its commit and undo at 100 hosts. */
+export function measureTyping(browser: string) {
+  const runs: readonly Record<Page, Run[Page]['measured']>[] = JSON.parse(
+    runBenchmark('typing.js', [browser, String(RUNS)], 10),
+  );
   return ['type', 'commit', 'undo'].map((gesture) => {
-    const of = (/** @type {Page} */ page) =>
-      median(runs.map((run) => run[page][gesture]?.task ?? 0));
+    const of = (page: Page) => median(runs.map((run) => run[page][gesture]?.task ?? 0));
     return { gesture, designer: of('designer'), bare: of('bare') };
   });
 }
@@ -102,16 +92,13 @@ export async function buildBothPages() {
   });
 }
 
-/**
- * Returns the medians for Mermaid and for Files.
- *
- * @param {string} browser
- */
-export function measurePanels(browser) {
-  /** @type {Record<string, readonly PanelOpenings[]>} */
-  const openings = JSON.parse(runBenchmark('panels.js', [browser, String(RUNS)], 10));
+/** Returns the medians for Mermaid and for Files. */
+export function measurePanels(browser: string) {
+  const openings: Record<string, readonly PanelOpenings[]> = JSON.parse(
+    runBenchmark('panels.js', [browser, String(RUNS)], 10),
+  );
   return Object.entries(openings).map(([panel, runs]) => {
-    const of = (/** @type {keyof PanelOpenings} */ key) => median(runs.map((run) => run[key]));
+    const of = (key: keyof PanelOpenings) => median(runs.map((run) => run[key]));
     return {
       panel,
       first: of('first'),
@@ -122,12 +109,8 @@ export function measurePanels(browser) {
   });
 }
 
-/**
- * Time of a command in milliseconds.
- *
- * @param {readonly string[]} args
- */
-function timeOf(args) {
+/** Time of a command in milliseconds. */
+function timeOf(args: readonly string[]) {
   // Node reads extra certificates at every start. That would add the same time to a command and to
   // its baseline, and make their ratio look better.
   const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
@@ -143,16 +126,15 @@ function timeOf(args) {
   return performance.now() - start;
 }
 
-/** @returns {readonly Figures[]} */
-function commandLine() {
+function commandLine(): readonly Figures[] {
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'));
   try {
     runBenchmark('files.js', [folder]);
-    const file = (/** @type {string} */ name) => path.join(folder, name);
+    const file = (name: string) => path.join(folder, name);
     const quorate = path.join(ROOT, 'dist-cli/quorate.js');
     let written = 0;
     const newFile = () => file(`imported-${(written += 1)}.topology.json`);
-    const exported = (/** @type {number} */ hosts) =>
+    const exported = (hosts: number) =>
       timeOf([
         quorate,
         'export',
@@ -169,8 +151,7 @@ function commandLine() {
       largeCheck: timeOf([quorate, 'check', file('1000.topology.json')]),
       exported: exported(1000),
     }));
-    const of = (/** @type {keyof typeof turns[number]} */ key) =>
-      median(turns.map((turn) => turn[key]));
+    const of = (key: keyof (typeof turns)[number]) => median(turns.map((turn) => turn[key]));
     return [
       compared(of('version'), of('node')),
       compared(of('check'), of('node')),
@@ -183,13 +164,8 @@ function commandLine() {
   }
 }
 
-/**
- * Replaces the figures of a page. Its labels stay, because each language has its own.
- *
- * @param {string} page
- * @param {readonly Figures[]} rows
- */
-function withFigures(page, rows) {
+/** Replaces the figures of a page. Its labels stay, because each language has its own. */
+function withFigures(page: string, rows: readonly Figures[]) {
   return page.replace(MARKS, (table) => {
     const found = table.match(ROW)?.length ?? 0;
     if (found !== rows.length) throw new Error(`${found} rows for ${rows.length} figures`);
@@ -198,17 +174,12 @@ function withFigures(page, rows) {
   });
 }
 
-/**
- * @param {string} browser
- * @param {boolean} update
- */
-export async function benchSummary(browser, update) {
+export async function benchSummary(browser: string, update: boolean) {
   await buildBothPages();
   await build({ configFile: path.join(ROOT, 'tools/build/vite.cli.config.ts'), logLevel: 'warn' });
   const [hundred, thousand] = [canvas(browser, 100), canvas(browser, 1000)];
   const { changes } = JSON.parse(runBenchmark('analysis.js', ['thousand']));
-  /** @type {readonly Figures[]} */
-  const rows = [
+  const rows: readonly Figures[] = [
     ...firstVisit(browser),
     hundred.again,
     ...measurePanels(browser).flatMap(({ first, atOnce, later }) =>

@@ -8,11 +8,9 @@ const MINUTES = 60_000;
 /**
  * Runs a built benchmark in a new process and returns its output.
  *
- * @param {string} script
- * @param {readonly string[]} args
- * @param {number} [minutes] time limit
+ * @param minutes time limit
  */
-export function runBenchmark(script, args, minutes = 5) {
+export function runBenchmark(script: string, args: readonly string[], minutes = 5) {
   const file = path.join(ROOT, 'dist-bench', script);
   const { status, stdout, stderr } = spawnSync(process.execPath, [file, ...args], {
     cwd: ROOT,
@@ -25,8 +23,7 @@ export function runBenchmark(script, args, minutes = 5) {
   return stdout;
 }
 
-/** @param {readonly (readonly string[])[]} rows */
-export function printedTable(rows) {
+export function printedTable(rows: readonly (readonly string[])[]) {
   const widths =
     rows[0]?.map((_, at) => Math.max(...rows.map((row) => (row[at] ?? '').length))) ?? [];
   for (const row of rows) {

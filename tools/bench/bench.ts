@@ -42,11 +42,8 @@ const FOR_SCRAM = new Set(MODELS.slice(0, 8));
 /**
  * Returns SCRAM's own time for cut sets and probability in milliseconds, without reading and
  * reporting. Median of several runs.
- *
- * @param {string} scram
- * @param {string} model
  */
-function scramTime(scram, model) {
+function scramTime(scram: string, model: string) {
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'));
   try {
     const input = path.join(folder, 'model.xml');
@@ -66,8 +63,7 @@ function scramTime(scram, model) {
   }
 }
 
-/** @param {number | null} milliseconds */
-const ms = (milliseconds) =>
+const ms = (milliseconds: number | null) =>
   milliseconds === null ? '' : milliseconds.toFixed(milliseconds < 10 ? 3 : 0);
 
 function analysis() {
@@ -132,7 +128,7 @@ function rules() {
     ['design', 'hosts', 'diagnostics', 'verdict', 'all rules', 'per host', 'slowest rules'],
     ...['hundred', 'thousand', 'broken'].map((design) => {
       const found = judged[design];
-      const perHost = (/** @type {{ judge: number, hosts: number }} */ of) => of.judge / of.hosts;
+      const perHost = (of: { judge: number; hosts: number }) => of.judge / of.hosts;
       return [
         design,
         String(found.hosts),
@@ -142,7 +138,7 @@ function rules() {
         `${(perHost(found) / perHost(judged.hundred)).toFixed(2)}x`,
         found.slowest
           .slice(0, 3)
-          .map((/** @type {{ rule: string, ms: number }} */ each) => `${each.rule} ${ms(each.ms)}`)
+          .map((each: { rule: string; ms: number }) => `${each.rule} ${ms(each.ms)}`)
           .join(', '),
       ];
     }),
@@ -221,7 +217,7 @@ await build({
   logLevel: 'warn',
 });
 if (part !== undefined && part !== '--update') {
-  await details[/** @type {keyof typeof details} */ (part)]();
+  await details[part as keyof typeof details]();
 } else {
   await benchSummary(browserPath(), part === '--update');
   printListTimes();

@@ -2,6 +2,9 @@
  * Builds what the installed package contains. npm runs `prepare` for `npm pack` and for an
  * installation from git or from a folder, but also after `npm ci` in a checkout, which needs no
  * build. Only for the others it sets `npm_package_resolved`.
+ *
+ * This file and `prerender.mjs` are JavaScript, because Node strips no types below `node_modules`,
+ * where npm may build the package. Vite bundles its configs with their plug-ins, which have types.
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';

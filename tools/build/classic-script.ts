@@ -4,8 +4,8 @@ import { build } from 'vite';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 
-/** @param {string} file source, relative to the repository */
-export async function classicScript(file) {
+/** @param file source, relative to the repository */
+export async function classicScript(file: string) {
   const built = await build({
     root: ROOT,
     configFile: false,

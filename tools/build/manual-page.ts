@@ -3,6 +3,7 @@ import path from 'node:path/posix';
 import { decodeHTML } from 'entities';
 import { Marked, Renderer } from 'marked';
 import { headingAnchor } from '../../src/format/markdown.ts';
+import type { ManualSection } from '../../src/page/manual/search-index.ts';
 import { embedPolicy } from './vite-csp.ts';
 
 /** The texts around a page, by the language's tag. `other` names the other language. */
@@ -29,41 +30,35 @@ const TEXTS = {
   },
 };
 
-/** @typedef {keyof typeof TEXTS} Language */
-/** @typedef {{ title: string, pages: { title: string, path: string }[] }} PageGroup */
+export type ManualLanguage = keyof typeof TEXTS;
+export interface PageGroup {
+  title: string;
+  pages: { title: string; path: string }[];
+}
 
-/**
- * @param {string} file
- * @returns {Language}
- */
-export const languageOf = (file) => (file.endsWith('.zh-CN.md') ? 'zh-CN' : 'en');
+export const languageOf = (file: string): ManualLanguage =>
+  file.endsWith('.zh-CN.md') ? 'zh-CN' : 'en';
 
-/**
- * The name of a Markdown page in the given language.
- *
- * @param {string} file
- * @param {Language} language
- */
-export const pageIn = (file, language) =>
+/** The name of a Markdown page in the given language. */
+export const pageIn = (file: string, language: ManualLanguage) =>
   file.replace(/(?:\.zh-CN)?\.md$/, language === 'en' ? '.md' : `.${language}.md`);
 
-/** @param {string} file */
-export const htmlFile = (file) => file.replace(/README/, 'index').replace(/\.md$/, '.html');
+export const htmlFile = (file: string) => file.replace(/README/, 'index').replace(/\.md$/, '.html');
 
-/** @param {string} html */
-const withoutTags = (html) => html.replaceAll(/<[^>]*>/g, '');
+const withoutTags = (html: string) => html.replaceAll(/<[^>]*>/g, '');
 
 /**
  * The HTML of a page's text, and its headings.
  *
- * @param {string} markdown
- * @param {(href: string) => string | undefined} hrefOf the address in the built site, or undefined
+ * @param hrefOf the address in the built site, or undefined
  *   if the target is not there
- * @param {boolean} listsRules
  */
-function renderText(markdown, listsRules, hrefOf) {
-  /** @type {{ depth: number, id: string, html: string }[]} */
-  const headings = [];
+function renderText(
+  markdown: string,
+  listsRules: boolean,
+  hrefOf: (href: string) => string | undefined,
+) {
+  const headings: { depth: number; id: string; html: string }[] = [];
   const renderer = new Renderer();
   const plain = Renderer.prototype;
   renderer.heading = ({ tokens, depth }) => {
@@ -104,11 +99,9 @@ function renderText(markdown, listsRules, hrefOf) {
 /**
  * The sections of a built page as plain text, for the search.
  *
- * @param {string} address relative to the manual's folder
- * @param {string} page
- * @returns {import('../../src/page/manual/search-index.ts').ManualSection[]}
+ * @param address relative to the manual's folder
  */
-export function searchableSections(address, page) {
+export function searchableSections(address: string, page: string): ManualSection[] {
   const main = page.slice(page.indexOf('<main>'), page.indexOf('</main>'));
   const plain = (html = '') => decodeHTML(withoutTags(html)).replaceAll(/\s+/g, ' ').trim();
   const parts = [...main.matchAll(/<h\d id="(.*?)">(.*?)<\/h\d>([^]*?)(?=<h\d |$)/g)];
@@ -134,19 +127,20 @@ export function searchableSections(address, page) {
  * A Markdown page as a complete HTML page. All its addresses are relative, so it works below any
  * path.
  *
- * @param {string} file
- * @param {string} markdown
- * @param {(file: string) => string | undefined} builtPath the path of a file in the built site, or
+ * @param builtPath the path of a file in the built site, or
  *   undefined if it is not there. Links to such a file become plain text.
- * @param {Record<Language, PageGroup[]>} contents
  */
-export function manualPage(file, markdown, builtPath, contents) {
+export function manualPage(
+  file: string,
+  markdown: string,
+  builtPath: (file: string) => string | undefined,
+  contents: Record<ManualLanguage, PageGroup[]>,
+) {
   const language = languageOf(file);
   const otherLanguage = language === 'en' ? 'zh-CN' : 'en';
   const texts = TEXTS[language];
   const here = builtPath(file) ?? '';
-  const to = (/** @type {string} */ target) =>
-    path.relative(`/${path.dirname(here)}`, `/${target}`);
+  const to = (target: string) => path.relative(`/${path.dirname(here)}`, `/${target}`);
 
   // The header has the link to the other language.
   const languageLink =

@@ -1,7 +1,8 @@
 /** Generates what the built site contains about the rules, from the rules and their test tables. */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import { createServer } from 'vite';
+import { createServer, type Plugin } from 'vite';
+import type { RuleFiles } from '../../src/help/rule-pages/files.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 const RULES = 'src/verdict/diagnostics/rules';
@@ -9,10 +10,8 @@ const RULES = 'src/verdict/diagnostics/rules';
 /**
  * Loads the test files without running them: `ruleTester` is replaced by a function that only
  * collects the tables.
- *
- * @returns {import('vite').Plugin}
  */
-function collectTables() {
+function collectTables(): Plugin {
   return {
     name: 'collect-tables',
     enforce: 'pre',
@@ -26,11 +25,8 @@ function collectTables() {
   };
 }
 
-/**
- * @returns {Promise<import('../../src/help/rule-pages/files.ts').RuleFiles & { schema: readonly [string, string] }>}
- *   `schema` is the path and text of the JSON Schema of a design.
- */
-export async function generateFiles() {
+/** @returns `schema` is the path and text of the JSON Schema of a design. */
+export async function generateFiles(): Promise<RuleFiles & { schema: readonly [string, string] }> {
   // Vite loads the source, because Node does not know `import.meta.glob`.
   const server = await createServer({
     root: ROOT,

@@ -1,12 +1,13 @@
+import type { Plugin } from 'vite';
+
 /**
  * Puts the content security policy into the built pages. It is a `<meta>`, so that it holds wherever
  * the folder is served from; a server can send the same as a header (see docs/hosting.md). Not in `vite dev`,
  * whose reloading needs inline scripts.
  *
- * @param {(page: string) => string} policyOf The policy of a page, by its file name.
- * @returns {import('vite').Plugin}
+ * @param policyOf The policy of a page, by its file name.
  */
-export function contentSecurityPolicy(policyOf) {
+export function contentSecurityPolicy(policyOf: (page: string) => string): Plugin {
   return {
     name: 'content-security-policy',
     apply: 'build',

@@ -1,7 +1,7 @@
 /** Limits what a page loads before it can be used: few files, and a maximum size. */
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { normalizePath } from 'vite';
+import { normalizePath, type Rolldown, type Plugin } from 'vite';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 /** Packages with a single module that exports everything. A page includes only what it imports. */
@@ -11,37 +11,32 @@ const BY_NAME = ['lucide-react', 'radix-ui'];
 const PICTURE =
   /\/src\/(?:picture\/drawn\/|format\/(?:svg-element|xml)\.|page\/platform\/react\/svg-node\.)/;
 
-/** @typedef {import('vite').Rolldown.ChunkingContext} Modules */
+type Modules = Rolldown.ChunkingContext;
 
 /**
  * Maps the exported names of such a package to the modules that contain them.
  *
- * @param {string} code code of the module with the exports
+ * @param code code of the module with the exports
  */
-function partsOf(code) {
+function partsOf(code: string) {
   const exported = code.matchAll(/export \{([^}]*)\} from ['"]([^'"]+)['"]/g);
   const whole = code.matchAll(/import \* as (\w+) from ['"]([^'"]+)['"]/g);
   return new Map([
     ...Array.from(exported).flatMap(([, names = '', source = '']) =>
-      Array.from(
-        names.matchAll(/ as (\w+)/g),
-        ([, name = '']) => /** @type {const} */ ([name, source]),
-      ),
+      Array.from(names.matchAll(/ as (\w+)/g), ([, name = '']) => [name, source] as const),
     ),
-    ...Array.from(whole, ([, name = '', source = '']) => /** @type {const} */ ([name, source])),
+    ...Array.from(whole, ([, name = '', source = '']) => [name, source] as const),
   ]);
 }
 
 /**
  * The modules that a page imports without waiting for a use of them.
  *
- * @param {string} page Its file.
- * @param {Modules} modules
+ * @param page Its file.
  */
-function startOf(page, modules) {
+function startOf(page: string, modules: Modules) {
   const start = new Set([page]);
-  /** @type {Map<string, ReadonlyMap<string, string>>} */
-  const known = new Map();
+  const known = new Map<string, ReadonlyMap<string, string>>();
   // The loop also visits modules that are added while it runs.
   for (const id of start) {
     const { importedIds = [], code } = modules.getModuleInfo(id) ?? {};
@@ -71,30 +66,24 @@ function startOf(page, modules) {
  * Groups the modules that a page loads at start into three files: packages, own code, and code that
  * another page also needs at start. Code that is loaded on demand stays separate.
  *
- * @param {string} page
- * @param {string} other
- * @param {readonly string[]} soon modules that the page loads right after the first paint. They get
+ * @param soon modules that the page loads right after the first paint. They get
  *   one more file, and another one for what they share with the other page.
- * @param {string} [canvas] a module that must not wait for those. It gets a file of its own.
+ * @param canvas a module that must not wait for those. It gets a file of its own.
  */
-export function fewFiles(page, other, soon = [], canvas) {
-  /** @type {Map<string, ReadonlySet<string>>} */
-  const known = new Map();
-  /**
-   * @param {string} file
-   * @param {Modules} modules
-   */
-  const start = (file, modules) => {
+export function fewFiles(
+  page: string,
+  other: string,
+  soon: readonly string[] = [],
+  canvas?: string,
+) {
+  const known = new Map<string, ReadonlySet<string>>();
+  const start = (file: string, modules: Modules) => {
     // Module IDs have slashes, also on Windows.
     const found = known.get(file) ?? startOf(normalizePath(path.join(ROOT, file)), modules);
     known.set(file, found);
     return found;
   };
-  /**
-   * @param {string} id
-   * @param {Modules} modules
-   */
-  const name = (id, modules) => {
+  const name = (id: string, modules: Modules) => {
     // Helpers of the build belong to no page.
     if (id.startsWith('\0')) return null;
     const shared = start(other, modules).has(id);
@@ -120,14 +109,17 @@ export function fewFiles(page, other, soon = [], canvas) {
  * Fails the build if a page loads too much at start. Fails only if `CI` is set, because compressed
  * sizes differ slightly between computers and Node versions. Otherwise it prints a warning.
  *
- * @param {string} entry name of the page
- * @param {Readonly<Record<string, number>>} budgets maximum compressed bytes by chunk name, and
+ * @param entry name of the page
+ * @param budgets maximum compressed bytes by chunk name, and
  *   `rest` for all other chunks at start. A chunk named here also counts if it is loaded right
  *   after the start.
- * @param {number} mostFiles maximum number of files at start
- * @returns {import('vite').Plugin}
+ * @param mostFiles maximum number of files at start
  */
-export function firstLoadBudget(entry, { rest = 0, ...budgets }, mostFiles) {
+export function firstLoadBudget(
+  entry: string,
+  { rest = 0, ...budgets }: Readonly<Record<string, number>>,
+  mostFiles: number,
+): Plugin {
   return {
     name: `first-load-${entry}`,
     apply: 'build',
@@ -136,15 +128,15 @@ export function firstLoadBudget(entry, { rest = 0, ...budgets }, mostFiles) {
       handler(_, bundle) {
         const chunks = Object.values(bundle).filter((output) => output.type === 'chunk');
         const start = new Set(chunks.filter((chunk) => chunk.isEntry && chunk.name === entry));
-        const tell = (/** @type {string} */ grown) =>
+        const tell = (grown: string) =>
           process.env['CI'] === undefined ? this.warn(grown) : this.error(grown);
         // The loop also visits chunks that are added while it runs.
         for (const { imports } of start) {
           for (const chunk of chunks) if (imports.includes(chunk.fileName)) start.add(chunk);
         }
         if (start.size === 0) this.error(`no page is called ${entry}`);
-        /** @param {readonly { readonly code: string }[]} of */
-        const bytes = (of) => of.reduce((sum, { code }) => sum + gzipSync(code).length, 0);
+        const bytes = (of: readonly { readonly code: string }[]) =>
+          of.reduce((sum, { code }) => sum + gzipSync(code).length, 0);
         const parts = Object.entries(budgets).map(([name, most]) => {
           const named = chunks.filter((chunk) => chunk.name === name);
           if (named.length === 0) tell(`nothing that ${entry} loads is called ${name}`);

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import type { Plugin } from 'vite';
 import { htmlFile, manualPage } from './manual-page.ts';
 import { generateFiles } from './rule-files.ts';
 import { manualContents } from './vite-manual.ts';
@@ -10,13 +11,10 @@ const EXAMPLES = path.resolve(import.meta.dirname, '../../src/page/features/rule
 /**
  * Adds files that are generated from the model and the rules: examples for the dialog of the rules,
  * a page for each rule as Markdown and HTML, and the JSON Schema of a design.
- *
- * @returns {import('vite').Plugin}
  */
-export function generatedFiles() {
+export function generatedFiles(): Plugin {
   let isBuild = false;
-  /** @type {Map<string, string>} */
-  const site = new Map();
+  const site = new Map<string, string>();
   return {
     name: 'generated-files',
     configResolved({ command }) {

@@ -1,6 +1,7 @@
 /** Draws the icons of Lucide with `src/page/platform/react/drawn-icon.ts`, which is smaller and faster. */
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { Plugin } from 'vite';
 
 const DRAWN = path.resolve(import.meta.dirname, '../../src/page/platform/react/drawn-icon.ts');
 const ICON = /\/lucide-react\/dist\/esm\/icons\/(?!index)[\w-]+\.mjs$/;
@@ -8,29 +9,27 @@ const ICON = /\/lucide-react\/dist\/esm\/icons\/(?!index)[\w-]+\.mjs$/;
 const NUMBER = String.raw`(-?(?:\d+\.?\d*|\.\d+))`;
 const START = new RegExp(`^m\\s*${NUMBER}[\\s,]*${NUMBER}[\\s,]*(?=([-.\\d])?)`);
 
-/** @typedef {Readonly<Record<string, string>>} Attributes */
+type Attributes = Readonly<Record<string, string>>;
 
-/** @param {string | undefined} text */
-const number = (text) => Number(text ?? 0);
+const number = (text: string | undefined) => Number(text ?? 0);
 
-/** @param {{ x: number, y: number, width: number, height: number, rx: number }} rect */
-function rectangle({ x, y, width, height, rx }) {
+function rectangle({
+  x,
+  y,
+  width,
+  height,
+  rx,
+}: Record<'x' | 'y' | 'width' | 'height' | 'rx', number>) {
   const [across, down] = [width - 2 * rx, height - 2 * rx];
-  const corner = (/** @type {number} */ dx, /** @type {number} */ dy) =>
-    rx === 0 ? '' : `a${rx} ${rx} 0 0 1 ${dx} ${dy}`;
+  const corner = (dx: number, dy: number) => (rx === 0 ? '' : `a${rx} ${rx} 0 0 1 ${dx} ${dy}`);
   return (
     `M${x + rx} ${y}h${across}${corner(rx, rx)}v${down}${corner(-rx, rx)}` +
     `h${-across}${corner(-rx, -rx)}v${-down}${corner(rx, -rx)}z`
   );
 }
 
-/**
- * A shape as a path that can follow another one.
- *
- * @param {string} tag
- * @param {Attributes} attributes
- */
-export function strokesOf(tag, attributes) {
+/** A shape as a path that can follow another one. */
+export function strokesOf(tag: string, attributes: Attributes) {
   const { d = '', points = '' } = attributes;
   const [x, y] = [number(attributes['x']), number(attributes['y'])];
   const [cx, cy] = [number(attributes['cx']), number(attributes['cy'])];
@@ -62,8 +61,7 @@ export function strokesOf(tag, attributes) {
   }
 }
 
-/** @returns {import('vite').Plugin} */
-export function drawnIcons() {
+export function drawnIcons(): Plugin {
   return {
     name: 'drawn-icons',
     apply: 'build',
@@ -71,8 +69,7 @@ export function drawnIcons() {
     async load(id) {
       if (!ICON.test(id)) return null;
       const { __iconData: icon } = await import(pathToFileURL(id).href);
-      /** @type {readonly [string, Attributes][]} */
-      const shapes = icon?.node ?? [];
+      const shapes: readonly [string, Attributes][] = icon?.node ?? [];
       // Old names lead to another module. A few icons have filled dots.
       if (shapes.length === 0 || shapes.some(([, { fill }]) => fill !== undefined)) return null;
       const strokes = shapes.map(([tag, attributes]) => strokesOf(tag, attributes)).join('');

@@ -1,15 +1,15 @@
+import type { Plugin } from 'vite';
+
 /**
  * Fails the build if a page loads a package at start that must load on demand.
  *
- * @param {readonly string[]} packages names below node_modules. A name that ends in `/` is a whole
+ * @param packages names below node_modules. A name that ends in `/` is a whole
  *   scope.
- * @param {string} entry name of the page
- * @returns {import('vite').Plugin}
+ * @param entry name of the page
  */
-export function lazyOnly(packages, entry) {
+export function lazyOnly(packages: readonly string[], entry: string): Plugin {
   const folders = packages.map((name) => `/node_modules/${name.endsWith('/') ? name : `${name}/`}`);
-  /** @param {string} id */
-  const isLazy = (id) => folders.some((folder) => id.includes(folder));
+  const isLazy = (id: string) => folders.some((folder) => id.includes(folder));
 
   return {
     name: `lazy-only-${entry}`,
@@ -37,10 +37,9 @@ export function lazyOnly(packages, entry) {
   };
 }
 
-/**
- * @param {{ type: string, isEntry?: boolean, name?: string | undefined } | undefined} output
- * @param {string} entry
- */
-function isEntry(output, entry) {
+function isEntry(
+  output: { type: string; isEntry?: boolean; name?: string | undefined } | undefined,
+  entry: string,
+) {
   return output?.type === 'chunk' && output.isEntry === true && output.name === entry;
 }

@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import type { Plugin } from 'vite';
 
 const PACKAGES = path.resolve(import.meta.dirname, '../../node_modules');
 
@@ -12,13 +13,8 @@ const LICENCES = {
   'minisearch (MIT)': 'minisearch/LICENSE.txt',
 };
 
-/**
- * Adds `LICENCES` to Vite's list of licences.
- *
- * @param {string} fileName
- * @returns {import('vite').Plugin}
- */
-export function otherLicences(fileName) {
+/** Adds `LICENCES` to Vite's list of licences. */
+export function otherLicences(fileName: string): Plugin {
   return {
     name: 'other-licences',
     apply: 'build',

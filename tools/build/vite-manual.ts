@@ -1,10 +1,19 @@
 /** Builds the guides, the reference and the changelog into static pages in `manual/`. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { marked } from 'marked';
+import { marked, type Tokens } from 'marked';
 import { lookup } from 'mrmime';
+import type { Plugin } from 'vite';
 import { classicScript } from './classic-script.ts';
-import { htmlFile, languageOf, manualPage, pageIn, searchableSections } from './manual-page.ts';
+import {
+  htmlFile,
+  languageOf,
+  manualPage,
+  pageIn,
+  searchableSections,
+  type PageGroup,
+  type ManualLanguage,
+} from './manual-page.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 const STYLES = ['src/page/ui/theme.css', 'src/page/manual/manual.css'];
@@ -12,25 +21,18 @@ const PAGE = /^(?:CHANGELOG|docs\/(?:reference\/|rules\/)?[\w-]+)(?:\.zh-CN)?\.m
 /** Pictures, example designs and configs for hosting. They are copied if a page refers to them. */
 const ATTACHMENT = /^docs\/.*\.(?:svg|webp|png|yaml)$|^deploy\//;
 
-/** @param {string} file */
-const read = (file) => readFileSync(path.join(ROOT, file), 'utf8');
+const read = (file: string) => readFileSync(path.join(ROOT, file), 'utf8');
 
-/** @param {string} file */
-const manualPath = (file) => `manual/${htmlFile(file.replace(/^docs\//, ''))}`;
+const manualPath = (file: string) => `manual/${htmlFile(file.replace(/^docs\//, ''))}`;
 
-/**
- * The tables of a page that have a link to another page at the start of each row.
- *
- * @param {string} file
- * @returns {import('./manual-page.ts').PageGroup[]}
- */
-function tablesOfPages(file) {
+/** The tables of a page that have a link to another page at the start of each row. */
+function tablesOfPages(file: string): PageGroup[] {
   return marked.lexer(read(file)).flatMap((token) => {
     if (token.type !== 'table') return [];
-    const { header, rows } = /** @type {import('marked').Tokens.Table} */ (token);
+    const { header, rows } = token as Tokens.Table;
     const links = rows.map(([cell]) => cell?.tokens[0]).filter((first) => first?.type === 'link');
     const pages = links.map((link) => {
-      const { text, href } = /** @type {import('marked').Tokens.Link} */ (link);
+      const { text, href } = link as Tokens.Link;
       return { title: text, path: manualPath(path.posix.join(path.posix.dirname(file), href)) };
     });
     return links.length === rows.length ? [{ title: header[0]?.text ?? '', pages }] : [];
@@ -39,7 +41,7 @@ function tablesOfPages(file) {
 
 /** The list of pages in each language, as the front page and the index of the reference give it. */
 export function manualContents() {
-  const contentsIn = (/** @type {import('./manual-page.ts').Language} */ language) => {
+  const contentsIn = (language: ManualLanguage) => {
     const reference = pageIn('docs/reference/README.md', language);
     const title = /^# (.*)/.exec(read(reference))?.[1] ?? '';
     return [
@@ -52,9 +54,8 @@ export function manualContents() {
 
 /** The pages, their attachments and the sections for the search, by their path in the built site. */
 export function manualTexts() {
-  /** @type {Map<string, string | Buffer>} */
-  const files = new Map();
-  const builtPath = (/** @type {string} */ file) => {
+  const files = new Map<string, string | Buffer>();
+  const builtPath = (file: string) => {
     if (ATTACHMENT.test(file)) files.set(manualPath(file), readFileSync(path.join(ROOT, file)));
     else if (!PAGE.test(file)) return undefined;
     return manualPath(file);
@@ -89,12 +90,8 @@ async function manualFiles() {
     .set('manual/search.js', await classicScript('src/page/manual/search.ts'));
 }
 
-/**
- * Adds the manual to the build. `vite dev` builds it again for each page that is opened.
- *
- * @returns {import('vite').Plugin}
- */
-export function manualPlugin() {
+/** Adds the manual to the build. `vite dev` builds it again for each page that is opened. */
+export function manualPlugin(): Plugin {
   return {
     name: 'manual',
     async generateBundle() {
@@ -103,8 +100,7 @@ export function manualPlugin() {
       }
     },
     configureServer({ middlewares }) {
-      /** @type {ReturnType<typeof manualFiles> | undefined} */
-      let built;
+      let built: ReturnType<typeof manualFiles> | undefined;
       middlewares.use('/manual', (request, response, next) => {
         const { pathname } = new URL(request.url ?? '/', 'http://localhost');
         const name = `manual${pathname.replace(/\/$/, '/index.html')}`;

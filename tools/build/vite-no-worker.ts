@@ -1,3 +1,5 @@
+import type { Connect, Plugin } from 'vite';
+
 /**
  * Replaces the service worker during development. It unregisters itself and deletes its caches, so
  * that the page does not show an earlier build from the same address, for example localhost.
@@ -22,8 +24,7 @@ addEventListener('activate', (event) => {
 });
 `;
 
-/** @param {import('vite').Connect.Server} middlewares */
-function answerIn(middlewares) {
+function answerIn(middlewares: Connect.Server) {
   middlewares.use((request, response, next) => {
     const { pathname } = new URL(request.url ?? '/', 'http://localhost');
     // Tells the page not to ask for a worker. A browser that has one asks by itself.
@@ -35,12 +36,8 @@ function answerIn(middlewares) {
   });
 }
 
-/**
- * For `vite dev` and `npm start`. Not for `vite preview`, which shows the real build.
- *
- * @returns {import('vite').Plugin}
- */
-export function removeServiceWorker() {
+/** For `vite dev` and `npm start`. Not for `vite preview`, which shows the real build. */
+export function removeServiceWorker(): Plugin {
   return {
     name: 'no-worker',
     configureServer: ({ middlewares }) => answerIn(middlewares),

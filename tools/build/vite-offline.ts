@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import type { Plugin } from 'vite';
 import { classicScript } from './classic-script.ts';
 
 const WORKER = 'service-worker.js';
@@ -16,11 +17,9 @@ const WORKER = 'service-worker.js';
 const LEFT_OUT =
   /^(?:docs|icons|manual|schema)\/|\.map$|^(?:service-worker|quorate-diagram)\.js$|^licenses\.txt$/;
 
-/** @param {string | Buffer} content */
-const sha256 = (content) => createHash('sha256').update(content).digest('base64');
+const sha256 = (content: string | Buffer) => createHash('sha256').update(content).digest('base64');
 
-/** @param {string} folder */
-function filesIn(folder) {
+function filesIn(folder: string) {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)))
@@ -31,10 +30,9 @@ function filesIn(folder) {
 /**
  * Writes the service worker into a built folder.
  *
- * @param {string} folder
- * @returns {Promise<string>} version of the build
+ * @returns version of the build
  */
-export async function writeServiceWorker(folder) {
+export async function writeServiceWorker(folder: string): Promise<string> {
   const code = await classicScript('src/page/platform/offline/service-worker.ts');
   const hashes = filesIn(folder)
     .filter((file) => !LEFT_OUT.test(file))
@@ -48,12 +46,8 @@ export async function writeServiceWorker(folder) {
   return manifest.version;
 }
 
-/**
- * Makes a build work offline.
- *
- * @returns {import('vite').Plugin}
- */
-export function offlinePlugin() {
+/** Makes a build work offline. */
+export function offlinePlugin(): Plugin {
   let folder = '';
 
   return {

@@ -4,6 +4,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import type { Plugin } from 'vite';
 
 const SOURCES = path.resolve(import.meta.dirname, '../../src/page');
 /** The designer loads its canvas and the templates later, but must not wait for more texts then. */
@@ -19,10 +20,9 @@ const WORDS_OF_VERDICT = /verdict.(?:statement|unknown|analysis.(?:counted|descr
 /**
  * The code of a module and of all that it imports.
  *
- * @param {string} entry
- * @param {RegExp} [only] the files to follow
+ * @param only the files to follow
  */
-function codeFrom(entry, only = /./) {
+function codeFrom(entry: string, only = /./) {
   const files = new Set([entry]);
   const code = [];
   // The loop also visits files that are added while it runs.
@@ -37,20 +37,14 @@ function codeFrom(entry, only = /./) {
   return code.join('\n');
 }
 
-/**
- * The translations of the texts in some code.
- *
- * @param {Readonly<Record<string, string>>} texts
- * @param {string} code
- */
-function textsIn(texts, code) {
+/** The translations of the texts in some code. */
+function textsIn(texts: Readonly<Record<string, string>>, code: string) {
   const strings = new Set(Array.from(code.matchAll(/'((?:[^'\\\n]|\\.)*)'/g), ([, text]) => text));
-  const has = (/** @type {string} */ name) => strings.has(name.replace(/ \[[^\]]+\]$/, ''));
+  const has = (name: string) => strings.has(name.replace(/ \[[^\]]+\]$/, ''));
   return Object.fromEntries(Object.entries(texts).filter(([name]) => has(name)));
 }
 
-/** @returns {import('vite').Plugin} */
-export function pageTexts() {
+export function pageTexts(): Plugin {
   return {
     name: 'page-texts',
     enforce: 'pre',

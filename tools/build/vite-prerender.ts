@@ -6,7 +6,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import react from '@vitejs/plugin-react';
-import { build } from 'vite';
+import { build, type Rolldown, type Plugin } from 'vite';
+import type { Prerendered } from '../../src/page/app/prerender.tsx';
 import { classicScript } from './classic-script.ts';
 import { drawnIcons } from './vite-icons.ts';
 import { pageTexts } from './vite-page-texts.ts';
@@ -14,8 +15,6 @@ import { pageTexts } from './vite-page-texts.ts';
 const ROOT = path.resolve(import.meta.dirname, '../..');
 const SCRIPT = 'first-look.js';
 const MINUTES = 60_000;
-
-/** @typedef {import('../../src/page/app/prerender.tsx').Prerendered} Prerendered */
 
 /** Comments of React, and attributes that only programs and screen readers read. */
 const UNSEEN =
@@ -45,7 +44,7 @@ async function firstPages() {
       [path.join(ROOT, 'tools/build/prerender.mjs'), path.join(folder, 'prerender.mjs')],
       { encoding: 'utf8', timeout: 5 * MINUTES, maxBuffer: 1e8 },
     );
-    return /** @type {Prerendered} */ (JSON.parse(printed));
+    return JSON.parse(printed) as Prerendered;
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -54,14 +53,9 @@ async function firstPages() {
 /**
  * Replaces links to style sheets with their content, which saves a request before the first paint.
  * The links stay, disabled: the program looks there for what it has loaded.
- *
- * @param {string} html
- * @param {(file: string) => string} read
- * @param {string} more
  */
-export function withStyles(html, read, more) {
-  /** @type {string[]} */
-  const styles = [];
+export function withStyles(html: string, read: (file: string) => string, more: string) {
+  const styles: string[] = [];
   const linked = html.replaceAll(
     /<link rel="stylesheet"([^>]*?) href="\.\/([^"]+)">/g,
     (_, others, file) => {
@@ -79,11 +73,8 @@ export function withStyles(html, read, more) {
  * Lets the script of the first look start the program. Otherwise, the browser would run both before
  * it paints anything. Without its priority, the script would wait until a part of the program has
  * loaded.
- *
- * @param {string} html
- * @param {string} script
  */
-export function withScript(html, script) {
+export function withScript(html: string, script: string) {
   return html.replace(
     /<script type="module" crossorigin src="\.\/assets\/([^"]+)"><\/script>/,
     (_, program) =>
@@ -92,8 +83,7 @@ export function withScript(html, script) {
   );
 }
 
-/** @param {import('vite').Rolldown.OutputBundle} bundle */
-function script(bundle) {
+function script(bundle: Rolldown.OutputBundle) {
   const found = Object.values(bundle).find(
     (output) => output.type === 'asset' && output.names.includes(SCRIPT),
   );
@@ -101,8 +91,7 @@ function script(bundle) {
   return found.fileName;
 }
 
-/** @param {Prerendered['pages']} pages */
-function templates(pages) {
+function templates(pages: Prerendered['pages']) {
   return pages
     .map(
       ({ language, media, html }) =>
@@ -111,13 +100,8 @@ function templates(pages) {
     .join('\n');
 }
 
-/**
- * @param {string} page
- * @returns {import('vite').Plugin}
- */
-export function firstLookPlugin(page) {
-  /** @type {Promise<Prerendered>} */
-  let prerendered;
+export function firstLookPlugin(page: string): Plugin {
+  let prerendered: Promise<Prerendered>;
   return {
     name: 'first-look',
     apply: 'build',
@@ -135,7 +119,7 @@ export function firstLookPlugin(page) {
       order: 'post',
       async handler(html, { filename, bundle = {} }) {
         if (path.basename(filename) !== page) return html;
-        const source = (/** @type {string} */ file) => {
+        const source = (file: string) => {
           const asset = bundle[file];
           if (asset?.type !== 'asset') throw new Error(`${file} is not in the build`);
           return String(asset.source);

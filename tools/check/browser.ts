@@ -31,10 +31,8 @@ function installedBrowsers() {
 /**
  * Whether a browser starts. A downloaded one may lack system libraries, and the one on the PATH may
  * only print which package to install.
- *
- * @param {string} executable
  */
-function starts(executable) {
+function starts(executable: string) {
   if (!isExecutable(executable)) return false;
   return process.platform !== 'linux' || commandOutput(executable, ['--version']) !== null;
 }
@@ -42,10 +40,8 @@ function starts(executable) {
 /**
  * Finds a complete Chromium, as users have it: the one in `QUORATE_CHROMIUM`, or Playwright's own,
  * or an installed Chromium, Chrome or Edge.
- *
- * @returns {{ path: string } | { missing: string }}
  */
-export function findBrowser() {
+export function findBrowser(): { path: string } | { missing: string } {
   const named = process.env['QUORATE_CHROMIUM'];
   if (named) {
     return starts(named)
@@ -77,10 +73,8 @@ export function findHeadlessShell() {
  * Finds the browser for end-to-end tests: the one in `QUORATE_CHROMIUM`, or a headless shell, or a
  * complete Chromium. The headless shell has the same engine but no window, so each test starts much
  * faster.
- *
- * @returns {{ path: string } | { missing: string }}
  */
-export function findTestBrowser() {
+export function findTestBrowser(): { path: string } | { missing: string } {
   const shell = process.env['QUORATE_CHROMIUM'] ? null : findHeadlessShell();
   return shell === null ? findBrowser() : { path: shell };
 }

@@ -5,12 +5,9 @@ import path from 'node:path';
 /**
  * The files that differ from the last commit, including new and deleted ones. If there are none,
  * the files of the last commit.
- *
- * @param {string} root
  */
-export function changedFiles(root) {
-  /** @type {(command: string, ...args: string[]) => string[]} */
-  const list = (command, ...args) =>
+export function changedFiles(root: string) {
+  const list = (command: string, ...args: string[]): string[] =>
     execFileSync('git', [command, '-z', ...args], { cwd: root, encoding: 'utf8' })
       .split('\0')
       .filter(Boolean);
@@ -25,22 +22,15 @@ export function changedFiles(root) {
 /**
  * Those of `testFiles` that are in the folder of a changed file, and the changed files whose folder
  * has none.
- *
- * @param {readonly string[]} changed
- * @param {readonly string[]} testFiles
  */
-export function testsBeside(changed, testFiles) {
+export function testsBeside(changed: readonly string[], testFiles: readonly string[]) {
   const folders = new Set(changed.map((file) => path.dirname(file)));
   const tests = testFiles.filter((file) => folders.has(path.dirname(file)));
   const tested = new Set(tests.map((file) => path.dirname(file)));
   return { tests, untested: changed.filter((file) => !tested.has(path.dirname(file))) };
 }
 
-/**
- * Whether a file has slow or property tests, which `npm run check` leaves out.
- *
- * @param {string} file
- */
-export function isLongTest(file) {
+/** Whether a file has slow or property tests, which `npm run check` leaves out. */
+export function isLongTest(file: string) {
   return /\.(?:slow|property)\.test\.tsx?$/.test(file);
 }

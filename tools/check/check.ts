@@ -9,15 +9,9 @@ import { runQuietly } from './run-step.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 
-/** @type {string[]} */
-const failed = [];
+const failed: string[] = [];
 
-/**
- * @param {string} script
- * @param {readonly string[]} [args]
- * @param {string} [title]
- */
-async function runCheck(script, args, title = script) {
+async function runCheck(script: string, args?: readonly string[], title = script) {
   const start = performance.now();
   const { ok, problem, output } = await runQuietly(script, args);
   const seconds = ((performance.now() - start) / 1000).toFixed(1);

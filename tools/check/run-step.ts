@@ -16,31 +16,32 @@ function npm() {
 /** Only ends what hangs: tests must pass on slow computers, too. */
 const LIMIT_MS = 90 * 60_000;
 
-/**
- * @typedef {object} Outcome
- * @property {boolean} ok
- * @property {string | null} problem Why the script ended, unless it exited by itself.
- * @property {string} [output] Of {@link runQuietly}.
- */
+interface Outcome {
+  ok: boolean;
+  /** Why the script ended, unless it exited by itself. */
+  problem: string | null;
+  /** Of {@link runQuietly}. */
+  output?: string;
+}
 
 /**
  * Runs a script of package.json in its own process group, so that a timeout or Ctrl-C ends all
  * processes that it started.
  *
- * @param {string} script
- * @param {readonly string[]} [args]
- * @param {number} [output] An open file that receives the output instead of the terminal.
- * @returns {Promise<Outcome>}
+ * @param output An open file that receives the output instead of the terminal.
  */
-export function runScript(script, args = [], output) {
+export function runScript(
+  script: string,
+  args: readonly string[] = [],
+  output?: number,
+): Promise<Outcome> {
   const { command, args: first } = npm();
   const grouped = process.platform !== 'win32';
   const child = spawn(command, [...first, 'run', '--silent', script, '--', ...args], {
     stdio: ['ignore', output ?? 'inherit', output ?? 'inherit'],
     detached: grouped,
   });
-  /** @param {NodeJS.Signals} signal */
-  const end = (signal) => {
+  const end = (signal: NodeJS.Signals) => {
     if (!child.pid) return;
     try {
       // `child.kill` spares a process that has got the ID of an ended child, as is common on Windows.
@@ -65,8 +66,7 @@ export function runScript(script, args = [], output) {
     process.once('SIGINT', stop);
     process.once('SIGTERM', stop);
 
-    /** @param {Outcome} outcome */
-    const settle = (outcome) => {
+    const settle = (outcome: Outcome) => {
       clearTimeout(timer);
       process.off('SIGINT', stop);
       process.off('SIGTERM', stop);
@@ -82,14 +82,8 @@ export function runScript(script, args = [], output) {
   });
 }
 
-/**
- * Like {@link runScript}, but returns the output instead of printing it.
- *
- * @param {string} script
- * @param {readonly string[]} [args]
- * @returns {Promise<Outcome>}
- */
-export async function runQuietly(script, args) {
+/** Like {@link runScript}, but returns the output instead of printing it. */
+export async function runQuietly(script: string, args?: readonly string[]): Promise<Outcome> {
   mkdirSync(RESULTS, { recursive: true });
   const log = path.join(RESULTS, `${script.replaceAll(':', '-')}.log`);
   const file = openSync(log, 'w');

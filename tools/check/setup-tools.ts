@@ -21,11 +21,7 @@ const programs = onlyBrowser ? [] : PROGRAM_NAMES;
 const MINUTES = 60_000;
 const ROOT = path.resolve(import.meta.dirname, '../..');
 
-/**
- * @param {string} command
- * @param {readonly string[]} args
- */
-function run(command, args) {
+function run(command: string, args: readonly string[]) {
   const { status, error } = spawnSync(command, args, {
     cwd: ROOT,
     stdio: ['ignore', 'inherit', 'inherit'],
@@ -65,8 +61,7 @@ function hasBrowser() {
   return Boolean(process.env['QUORATE_CHROMIUM']) || findHeadlessShell() !== null;
 }
 
-/** @param {readonly string[]} prefix */
-function aptInstall(prefix) {
+function aptInstall(prefix: readonly string[]) {
   const packages = new Set(onlyBrowser ? [] : missingPackages());
   if (!hasBrowser() && aptHasChromium()) packages.add('chromium-headless-shell');
   if (lacksFont()) packages.add('fonts-noto-cjk');
@@ -77,8 +72,7 @@ function aptInstall(prefix) {
   run(command, args);
 }
 
-/** @param {boolean} canInstallLibraries */
-function downloadBrowser(canInstallLibraries) {
+function downloadBrowser(canInstallLibraries: boolean) {
   console.log("Downloading Playwright's Chromium");
   const cli = path.join(ROOT, 'node_modules', '@playwright', 'test', 'cli.js');
   const libraries = canInstallLibraries ? ['--with-deps'] : [];
@@ -112,8 +106,8 @@ function install() {
   }
 }
 
-/** @returns {string[]} one sentence per missing program */
-function missing() {
+/** @returns one sentence per missing program */
+function missing(): string[] {
   return [findTestBrowser(), ...programs.map((name) => findProgram(name))].flatMap((found) =>
     'missing' in found ? [found.missing] : [],
   );

@@ -4,59 +4,60 @@
  */
 import { readFileSync } from 'node:fs';
 
-/**
- * @typedef {object} Tally
- * @property {number} passed
- * @property {readonly string[]} failed The name of each failed test, with its error if known.
- * @property {readonly string[]} retried The name of each test that passed only at its second try.
- * @property {readonly string[]} notRun A line for each group of tests that did not run.
- * @property {ReadonlyMap<string, number>} fileSeconds
- */
+interface Tally {
+  passed: number;
+  /** The name of each failed test, with its error if known. */
+  failed: readonly string[];
+  /** The name of each test that passed only at its second try. */
+  retried: readonly string[];
+  /** A line for each group of tests that did not run. */
+  notRun: readonly string[];
+  fileSeconds: ReadonlyMap<string, number>;
+}
 
-/** @typedef {{ group: string, reason: string }} Skip */
+interface Skip {
+  group: string;
+  reason: string;
+}
 
-/**
- * @typedef {object} VitestReport
- * @property {readonly {
- *   name: string,
- *   status: string,
- *   seconds?: number,
- *   assertionResults: readonly {
- *     status: string,
- *     title: string,
- *     ancestorTitles: readonly string[],
- *     meta?: { notRun?: string },
- *     failureMessages?: readonly string[] | null,
- *   }[],
- * }[]} testResults
- */
+interface VitestReport {
+  testResults: readonly {
+    name: string;
+    status: string;
+    seconds?: number;
+    assertionResults: readonly {
+      status: string;
+      title: string;
+      ancestorTitles: readonly string[];
+      meta?: { notRun?: string };
+      failureMessages?: readonly string[] | null;
+    }[];
+  }[];
+}
 
-/**
- * @typedef {object} PlaywrightSuite
- * @property {string} title
- * @property {readonly PlaywrightSuite[]} [suites]
- * @property {readonly {
- *   title: string,
- *   tests: readonly {
- *     status: string,
- *     annotations: readonly { type: string, description?: string }[],
- *     results: readonly { status: string, duration: number }[],
- *   }[],
- * }[]} specs
- */
+interface PlaywrightSuite {
+  title: string;
+  suites?: readonly PlaywrightSuite[];
+  specs: readonly {
+    title: string;
+    tests: readonly {
+      status: string;
+      annotations: readonly { type: string; description?: string }[];
+      results: readonly { status: string; duration: number }[];
+    }[];
+  }[];
+}
 
-/** @typedef {{ suites: readonly PlaywrightSuite[], errors: readonly unknown[] }} PlaywrightReport */
+interface PlaywrightReport {
+  suites: readonly PlaywrightSuite[];
+  errors: readonly unknown[];
+}
 
 const NO_REASON = 'skipped, and no reason is given';
 
-/**
- * One line for all tests of a group that did not run for the same reason.
- *
- * @param {readonly Skip[]} skips
- */
-function lines(skips) {
-  /** @type {Map<string, number>} */
-  const counts = new Map();
+/** One line for all tests of a group that did not run for the same reason. */
+function lines(skips: readonly Skip[]) {
+  const counts = new Map<string, number>();
   for (const { group, reason } of skips) {
     const key = `${group}\0${reason}`;
     counts.set(key, (counts.get(key) ?? 0) + 1);
@@ -70,9 +71,9 @@ function lines(skips) {
 /**
  * The errors of a test without their stacks. A CI service often keeps only the end of a long log.
  *
- * @param {readonly string[] | null | undefined} messages One for each try.
+ * @param messages One for each try.
  */
-function errorLines(messages) {
+function errorLines(messages: readonly string[] | null | undefined) {
   return [...new Set(messages)].flatMap((message) => {
     const all = message.split('\n');
     const place = all.find((line) => /^\s+at .*\.test\./.test(line)) ?? [];
@@ -82,21 +83,13 @@ function errorLines(messages) {
   });
 }
 
-/**
- * @param {VitestReport} report
- * @param {string} root Folder that file names are shown relative to.
- * @returns {Tally}
- */
-export function tallyVitest(report, root) {
+/** @param root Folder that file names are shown relative to. */
+export function tallyVitest(report: VitestReport, root: string): Tally {
   let passed = 0;
-  /** @type {string[]} */
-  const failed = [];
-  /** @type {string[]} */
-  const retried = [];
-  /** @type {Skip[]} */
-  const skips = [];
-  /** @type {Map<string, number>} */
-  const fileSeconds = new Map();
+  const failed: string[] = [];
+  const retried: string[] = [];
+  const skips: Skip[] = [];
+  const fileSeconds = new Map<string, number>();
   // Vitest writes slashes, also on Windows.
   const folder = root.replaceAll('\\', '/');
   for (const file of report.testResults) {
@@ -123,25 +116,14 @@ export function tallyVitest(report, root) {
   return { passed, failed, retried, notRun: lines(skips), fileSeconds };
 }
 
-/**
- * @param {PlaywrightReport} report
- * @returns {Tally}
- */
-export function tallyPlaywright(report) {
+export function tallyPlaywright(report: PlaywrightReport): Tally {
   let passed = 0;
   const failed = report.errors.map(() => 'an error outside of the tests');
-  /** @type {string[]} */
-  const retried = [];
-  /** @type {Skip[]} */
-  const skips = [];
-  /** @type {Map<string, number>} */
-  const fileSeconds = new Map();
+  const retried: string[] = [];
+  const skips: Skip[] = [];
+  const fileSeconds = new Map<string, number>();
 
-  /**
-   * @param {PlaywrightSuite} suite
-   * @param {readonly string[]} above
-   */
-  const visit = (suite, above) => {
+  const visit = (suite: PlaywrightSuite, above: readonly string[]) => {
     const path = [...above, suite.title];
     const file = above[0] ?? suite.title;
     for (const spec of suite.specs) {
@@ -168,32 +150,33 @@ export function tallyPlaywright(report) {
   return { passed, failed, retried, notRun: lines(skips), fileSeconds };
 }
 
-/**
- * @param {string} file
- * @param {'vitest' | 'playwright'} kind
- * @param {string} root
- * @returns {Tally | null} Null when the run wrote no report.
- */
-export function readReport(file, kind, root) {
-  /** @type {unknown} */
-  let report;
+/** @returns Null when the run wrote no report. */
+export function readReport(
+  file: string,
+  kind: 'vitest' | 'playwright',
+  root: string,
+): Tally | null {
+  let report: unknown;
   try {
     report = JSON.parse(readFileSync(file, 'utf8'));
   } catch {
     return null;
   }
   return kind === 'vitest'
-    ? tallyVitest(/** @type {VitestReport} */ (report), root)
-    : tallyPlaywright(/** @type {PlaywrightReport} */ (report));
+    ? tallyVitest(report as VitestReport, root)
+    : tallyPlaywright(report as PlaywrightReport);
 }
 
 /**
  * The end of a run: the tests that did not run and why, then the totals. The last line names each
  * step that did not run, because “0 failed” alone would say that all is well.
- *
- * @param {readonly (Pick<Tally, 'passed' | 'failed' | 'notRun'> & { title: string, outcome: string })[]} steps
  */
-export function closingLines(steps) {
+export function closingLines(
+  steps: readonly (Pick<Tally, 'passed' | 'failed' | 'notRun'> & {
+    title: string;
+    outcome: string;
+  })[],
+) {
   const notRun = steps.flatMap((step) => step.notRun).map((line) => `\n- ${line}`);
   const passed = steps.reduce((sum, step) => sum + step.passed, 0);
   const failed = steps.flatMap((step) => step.failed).length;

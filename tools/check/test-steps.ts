@@ -8,29 +8,30 @@ import { findTestBrowser } from './browser.ts';
 import { RESULTS } from './run-step.ts';
 import { missingCondaPackages, missingPackages, which } from './tools.ts';
 
-/**
- * @typedef {object} Step
- * @property {string} title
- * @property {string} script In package.json.
- * @property {'check' | 'preparation' | 'vitest' | 'playwright'} kind A preparation is not counted.
- * @property {string} [report] JSON file that the run writes.
- * @property {readonly string[]} [args]
- * @property {boolean} [needsBuild]
- * @property {() => string | null} [blocked] Why it cannot run.
- */
+export interface SuiteStep {
+  title: string;
+  /** In package.json. */
+  script: string;
+  /** A preparation is not counted. */
+  kind: 'check' | 'preparation' | 'vitest' | 'playwright';
+  /** JSON file that the run writes. */
+  report?: string;
+  args?: readonly string[];
+  needsBuild?: boolean;
+  /** Why it cannot run. */
+  blocked?: () => string | null;
+}
 
-/**
- * @typedef {object} Suite
- * @property {string} announcement What it installs, and how long it takes.
- * @property {readonly (readonly (readonly Step[])[])[]} phases One after the other. The rows of a
- *   phase run side by side, and the steps of a row in turn.
- */
+interface Suite {
+  /** What it installs, and how long it takes. */
+  announcement: string;
+  /** One after the other. The rows of a phase run side by side, and the steps of a row in turn. */
+  phases: readonly (readonly (readonly SuiteStep[])[])[];
+}
 
-/** @type {(title: string, script: string) => Step} */
-const check = (title, script) => ({ title, script, kind: 'check' });
+const check = (title: string, script: string): SuiteStep => ({ title, script, kind: 'check' });
 
-/** @type {(title: string, script: string) => Step} */
-function vitest(title, script) {
+function vitest(title: string, script: string): SuiteStep {
   const report = path.join(RESULTS, `${title.replaceAll(' ', '-')}.json`);
   // Relative paths, because the folder's name can have spaces or signs that cmd.exe interprets.
   const args = [
@@ -42,8 +43,7 @@ function vitest(title, script) {
   return { title, script, kind: 'vitest', report, args };
 }
 
-/** @type {(title: string, project: string) => Step} */
-function playwright(title, project) {
+function playwright(title: string, project: string): SuiteStep {
   return {
     title,
     script: 'test:e2e',
@@ -60,10 +60,8 @@ function playwright(title, project) {
 
 const build = check('build', 'build');
 
-/** @returns {Suite} */
-export function quickSuite() {
-  /** @type {Step} */
-  const browser = {
+export function quickSuite(): Suite {
+  const browser: SuiteStep = {
     title: 'look for a browser',
     script: 'setup:tools',
     kind: 'preparation',
@@ -86,8 +84,7 @@ export function quickSuite() {
   };
 }
 
-/** @returns {Suite} */
-export function deepSuite() {
+export function deepSuite(): Suite {
   const tests = [
     build,
     check('expressions', 'lint:expressions'),
@@ -99,8 +96,8 @@ export function deepSuite() {
     { ...vitest('other browsers', 'test:browsers'), needsBuild: true },
     playwright('page, long tests', 'page'),
   ];
-  /** @type {readonly Step[]} The lab takes long, and mostly waits. */
-  const lab = [
+  /** The lab takes long, and mostly waits. */
+  const lab: readonly SuiteStep[] = [
     { title: 'lab tools', script: 'lab:tools', kind: 'preparation' },
     vitest('kubeadm', 'test:kubeadm'),
     { ...check('lab', 'test:lab'), blocked: labProblem },
@@ -125,8 +122,8 @@ export function deepSuite() {
   };
 }
 
-/** @returns {Suite} The steps of both suites. `test.ts` runs their common build once. */
-export function wholeSuite() {
+/** The steps of both suites. `test.ts` runs their common build once. */
+export function wholeSuite(): Suite {
   const deep = deepSuite();
   return { ...deep, phases: [...quickSuite().phases, ...deep.phases] };
 }

@@ -11,31 +11,27 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { RESULTS, runQuietly, runScript } from './run-step.ts';
 import { closingLines, readReport } from './test-reports.ts';
-import { deepSuite, quickSuite, wholeSuite } from './test-steps.ts';
+import { deepSuite, quickSuite, wholeSuite, type SuiteStep } from './test-steps.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 
-/** @typedef {import('./test-steps.ts').Step} Step */
+interface Result {
+  title: string;
+  outcome: 'passed' | 'failed' | 'not run';
+  passed: number;
+  failed: readonly string[];
+  seconds: number;
+  notRun: readonly string[];
+  retried?: readonly string[];
+  fileSeconds?: ReadonlyMap<string, number>;
+}
 
-/**
- * @typedef {object} Result
- * @property {string} title
- * @property {'passed' | 'failed' | 'not run'} outcome
- * @property {number} passed
- * @property {readonly string[]} failed
- * @property {number} seconds
- * @property {readonly string[]} notRun
- * @property {readonly string[]} [retried]
- * @property {ReadonlyMap<string, number>} [fileSeconds]
- */
-
-/**
- * @param {Step} step
- * @param {ReadonlyMap<string, Result>} ran
- * @param {boolean} isBeside Whether its output waits until it ends, because another step prints.
- * @returns {Promise<Result>}
- */
-async function runStep(step, ran, isBeside) {
+/** @param isBeside Whether its output waits until it ends, because another step prints. */
+async function runStep(
+  step: SuiteStep,
+  ran: ReadonlyMap<string, Result>,
+  isBeside: boolean,
+): Promise<Result> {
   const { title, script, kind, report, args = [], needsBuild, blocked } = step;
   const reason =
     needsBuild && ran.get('build')?.outcome === 'failed'
@@ -77,8 +73,7 @@ async function runStep(step, ran, isBeside) {
   return { title, outcome, passed, failed, seconds, retried, notRun, fileSeconds };
 }
 
-/** @param {readonly (readonly string[])[]} rows */
-function table(rows) {
+function table(rows: readonly (readonly string[])[]) {
   const widths = rows[0]?.map((_, column) =>
     Math.max(...rows.map((row) => row[column]?.length ?? 0)),
   );
@@ -92,11 +87,8 @@ function table(rows) {
     .join('\n');
 }
 
-/**
- * @param {readonly Result[]} results
- * @param {number} total Seconds.
- */
-function report(results, total) {
+/** @param total Seconds. */
+function report(results: readonly Result[], total: number) {
   for (const { title, fileSeconds = new Map() } of results) {
     const slowest = [...fileSeconds].sort(([, a], [, b]) => b - a).slice(0, 10);
     if (slowest.length > 0) console.log(`\nSlowest files of “${title}”:`);
@@ -112,7 +104,7 @@ function report(results, total) {
     String(failed.length),
     `${seconds.toFixed(1)} s`,
   ]);
-  console.log(`\n${table([['Step', 'Outcome', 'Passed', 'Failed', 'Time'], ...rows])}`);
+  console.log(`\n${table([['SuiteStep', 'Outcome', 'Passed', 'Failed', 'Time'], ...rows])}`);
   console.log(`All together: ${total.toFixed(0)} s`);
 
   const failures = results.flatMap(({ title, failed }) =>
@@ -137,16 +129,11 @@ for (const folder of [RESULTS, 'dist', 'dist-cli']) {
 }
 mkdirSync(RESULTS, { recursive: true });
 
-/** @type {Map<string, Result>} */
-const ran = new Map();
+const ran = new Map<string, Result>();
 let interrupted = false;
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => (interrupted = true));
 
-/**
- * @param {readonly Step[]} steps
- * @param {boolean} isBeside
- */
-async function inTurn(steps, isBeside) {
+async function inTurn(steps: readonly SuiteStep[], isBeside: boolean) {
   for (const step of steps) {
     if (ran.has(step.title)) continue;
     const result = await runStep(step, ran, isBeside);

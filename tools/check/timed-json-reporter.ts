@@ -1,18 +1,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { JsonReporter } from 'vitest/node';
+import { JsonReporter, type TestModule } from 'vitest/node';
 
 /**
  * Vitest's JSON report, with `seconds` for each file. Its own `startTime` and `endTime` omit imports
  * and `beforeAll`, where many files spend most of their time.
  */
 export default class TimedJsonReporter extends JsonReporter {
-  /**
-   * @override
-   * @param {readonly import('vitest/node').TestModule[]} files
-   */
-  async onTestRunEnd(files) {
+  override async onTestRunEnd(files: readonly TestModule[]) {
     await super.onTestRunEnd(files);
-    const { json } = /** @type {{ json: string }} */ (this.ctx.config.outputFile);
+    const { json } = this.ctx.config.outputFile as { json: string };
     const report = JSON.parse(readFileSync(json, 'utf8'));
     for (const [at, file] of files.entries()) {
       const { collectDuration, duration } = file.diagnostic();

@@ -6,19 +6,18 @@ import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 
-/**
- * @typedef {object} Program
- * @property {readonly string[]} apt Debian packages that bring it.
- * @property {string} [conda] The package of conda-forge, if Debian has none.
- * @property {(executable: string) => string | null} [defect] What is wrong with the one found, or
- *   null when it will do.
- */
+interface Program {
+  /** Debian packages that bring it. */
+  apt: readonly string[];
+  /** The package of conda-forge, if Debian has none. */
+  conda?: string;
+  /** What is wrong with the one found, or null when it will do. */
+  defect?: (executable: string) => string | null;
+}
 
 /**
  * The programs that read what Quorate exports, and browsers other than Chromium, by the name they
  * are started with.
- *
- * @satisfies {Record<string, Program>}
  */
 export const PROGRAMS = {
   haproxy: { apt: ['haproxy'] },
@@ -61,12 +60,11 @@ export const PROGRAMS = {
   'firefox-esr': { apt: ['firefox-esr'] },
   WebKitWebDriver: { apt: ['webkit2gtk-driver'] },
   Xvfb: { apt: ['xvfb'] },
-};
+} satisfies Record<string, Program>;
 
-/** @typedef {keyof typeof PROGRAMS} ProgramName */
+export type TestProgram = keyof typeof PROGRAMS;
 
-/** @type {readonly ProgramName[]} */
-export const PROGRAM_NAMES = /** @type {ProgramName[]} */ (Object.keys(PROGRAMS));
+export const PROGRAM_NAMES: readonly TestProgram[] = Object.keys(PROGRAMS) as TestProgram[];
 
 /** Contain daemons and network tools, but are not on the PATH of ordinary users. */
 const SYSTEM_DIRECTORIES = ['/usr/local/sbin', '/usr/sbin', '/sbin'];
@@ -77,8 +75,7 @@ export const CONDA_PREFIX = path.resolve(
   '../../node_modules/.cache/quorate-conda',
 );
 
-/** @param {string} file */
-export function isExecutable(file) {
+export function isExecutable(file: string) {
   try {
     accessSync(file, constants.X_OK);
     return statSync(file).isFile();
@@ -87,12 +84,8 @@ export function isExecutable(file) {
   }
 }
 
-/**
- * The absolute path of an executable, or null.
- *
- * @param {string} name
- */
-export function which(name) {
+/** The absolute path of an executable, or null. */
+export function which(name: string) {
   const directories = [
     ...(process.env['PATH'] ?? '').split(path.delimiter).filter(path.isAbsolute),
     ...SYSTEM_DIRECTORIES,
@@ -103,11 +96,8 @@ export function which(name) {
 
 /**
  * Standard output and error of a short command, or null when it failed or took over 20 seconds.
- *
- * @param {string} executable
- * @param {readonly string[]} args
  */
-export function commandOutput(executable, args) {
+export function commandOutput(executable: string, args: readonly string[]) {
   const { status, stdout, stderr } = spawnSync(executable, args, {
     encoding: 'utf8',
     timeout: 20_000,
@@ -118,10 +108,8 @@ export function commandOutput(executable, args) {
 
 /**
  * The exported nginx.conf forwards TCP, which needs the stream module: built in, or a loadable one.
- *
- * @param {string} executable
  */
-function nginxDefect(executable) {
+function nginxDefect(executable: string) {
   const build = commandOutput(executable, ['-V']) ?? '';
   if (/--with-stream(\s|$)/.test(build)) return null;
   const modules = /--modules-path=(\S+)/.exec(build)?.[1] ?? '/usr/lib/nginx/modules';
@@ -131,13 +119,11 @@ function nginxDefect(executable) {
 /**
  * Finds a program.
  *
- * @param {ProgramName} name
- * @returns {{ path: string } | { missing: string }} the absolute path, or a sentence that says what
+ * @returns the absolute path, or a sentence that says what
  *   is wrong and what to install
  */
-export function findProgram(name) {
-  /** @type {Program} */
-  const { apt, conda, defect } = PROGRAMS[name];
+export function findProgram(name: TestProgram): { path: string } | { missing: string } {
+  const { apt, conda, defect }: Program = PROGRAMS[name];
   const executable = which(name);
   const problem = executable === null ? 'is not installed' : (defect?.(executable) ?? null);
   if (executable !== null && problem === null) return { path: executable };
@@ -157,8 +143,7 @@ export function missingPackages() {
 /** The packages of conda-forge of the programs that are missing. */
 export function missingCondaPackages() {
   return PROGRAM_NAMES.flatMap((name) => {
-    /** @type {Program} */
-    const { conda } = PROGRAMS[name];
+    const { conda }: Program = PROGRAMS[name];
     return conda !== undefined && 'missing' in findProgram(name) ? [conda] : [];
   });
 }

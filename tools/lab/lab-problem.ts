@@ -1,7 +1,7 @@
 import { findProgram } from '../check/tools.ts';
 
 /** Programs that the lab requires. */
-const NEEDED = /** @type {const} */ ([
+const NEEDED = [
   'unshare',
   'nsenter',
   'ip',
@@ -11,7 +11,7 @@ const NEEDED = /** @type {const} */ ([
   'openssl',
   'curl',
   'nft',
-]);
+] as const;
 
 /** Why the lab cannot run here, or null. */
 export function labProblem() {

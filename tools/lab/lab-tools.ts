@@ -15,28 +15,25 @@ const MODULES = path.join(ROOT, 'e2e/lab/tools');
 const TARGET =
   process.env['QUORATE_LAB_TOOLS'] ?? path.join(ROOT, 'node_modules/.cache/quorate-lab');
 
-/** @param {string} folder */
-function moduleFile(folder) {
+function moduleFile(folder: string) {
   return readFileSync(path.join(MODULES, folder, 'go.mod'), 'utf8');
 }
 
-/**
- * The pinned version of a module, with its `v`.
- * @param {string} folder
- * @param {string} module
- */
-function versionOf(folder, module) {
+/** The pinned version of a module, with its `v`. */
+function versionOf(folder: string, module: string) {
   const words = moduleFile(folder).split(/\s+/);
   return words[words.indexOf(module) + 1] ?? '';
 }
 
-/** @typedef {{ name: string, folder: string, source: string, linked?: string[], tags?: string }} Program */
+interface Program {
+  name: string;
+  folder: string;
+  source: string;
+  linked?: string[];
+  tags?: string;
+}
 
-/**
- * @param {string} name
- * @returns {Program}
- */
-function ofKubernetes(name) {
+function ofKubernetes(name: string): Program {
   const gitVersion = versionOf('kubernetes', 'k8s.io/kubernetes');
   const [gitMajor, gitMinor] = gitVersion.slice(1).split('.');
   const linked = Object.entries({ gitVersion, gitMajor, gitMinor }).map(
@@ -60,8 +57,7 @@ function flannelMain() {
   return file;
 }
 
-/** @returns {Program[]} */
-function wholePrograms() {
+function wholePrograms(): Program[] {
   const folder = 'node';
   return [
     ...['kubeadm', 'kubelet', 'kubectl'].map(ofKubernetes),
@@ -83,11 +79,7 @@ function wholePrograms() {
   ];
 }
 
-/**
- * @param {string} go
- * @param {Program} program
- */
-function build(go, { name, folder, source, linked = [], tags = '' }) {
+function build(go: string, { name, folder, source, linked = [], tags = '' }: Program) {
   console.log(`Building ${name}`);
   const linker = ['-s', '-w', ...linked.map((value) => `-X ${value}`)].join(' ');
   const flags = ['-mod=mod', `-tags=${tags}`, `-ldflags=${linker}`];

@@ -17,7 +17,7 @@ const lab = spawn(
   { cwd: ROOT, stdio: 'inherit' },
 );
 // The lab must hear of an interruption, and remove its hosts before the prompt returns.
-for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.on(signal, () => lab.kill(signal));
 }
 const [status] = await once(lab, 'exit');
