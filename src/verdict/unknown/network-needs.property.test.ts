@@ -72,7 +72,7 @@ it('keeps asking about the links, whatever the other answers are', async () => {
 it('answers both questions with one edit, and then shows both needs', () => {
   const index = indexTopology(listWith(threeSites));
   expect(en(judge(index).condition)).toBe(
-    'if fra and muc share a VLAN and fra, muc and ber have independent links',
+    'if fra and muc share a VLAN, and there are independent links between fra, muc and ber',
   );
   const answered = verdictOf(
     runCommands(index.topology, ...yesToBothOf(index, judge(index).facts)!.commands),
