@@ -83,9 +83,9 @@ describe.each(['k3s', 'rke2'] as const)('a plan for %s', (installer) => {
   });
 
   it('keeps a target that the installer may lack, and warns', () => {
-    const [servers] = upgradesBetween('1.36.3', '1.36.8');
-    expect(servers?.run).toContain('v1.36.8+');
-    expect(servers?.warnings.join()).toMatch(/1\.36\.8.*1\.36\.6/);
+    const [servers] = upgradesBetween('1.36.3', '1.36.14');
+    expect(servers?.run).toContain('v1.36.14+');
+    expect(servers?.warnings.join()).toMatch(/1\.36\.14.*1\.36\.8/);
   });
 
   it('takes a new node back with the commands that remove one', () => {

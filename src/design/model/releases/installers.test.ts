@@ -9,3 +9,7 @@ it.each([
   expect(distributionTag(installer, '1.36.3')).toBe(tag);
   expect(installerVersionGap(installer, '1.36.3')).toBeUndefined();
 });
+
+it.each(['k3s', 'rke2', 'talos'] as const)('knows that %s has Kubernetes 1.37.4', (installer) => {
+  expect(installerVersionGap(installer, '1.37.4')).toBeUndefined();
+});

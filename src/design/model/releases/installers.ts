@@ -30,26 +30,24 @@ const installers = {
   kubekey: { release: 'v4.0.7', oldest: '1.23.0', newest: ['1.37'] },
   /** Source: README.md, release 3.7.0 of 2026-08-09. */
   kubeasz: { release: '3.7.0', oldest: '1.33.0', newest: ['1.36'] },
-  /**
-   * Source: docs/release-notes in k3s-io/docs, up to 1.37.1 of 2026-09-30. The later patches are
-   * those that public repositories download, up to November 2026.
-   */
+  /** Source: docs/release-notes in k3s-io/docs, of 2026-12-28. */
   k3s: {
-    release: 'v1.37.2+k3s1',
+    release: 'v1.37.4+k3s1',
     oldest: '1.34.1',
-    newest: ['1.34.13', '1.35.10', '1.36.6', '1.37.2'],
+    newest: ['1.34.13', '1.35.12', '1.36.8', '1.37.4'],
   },
-  /** Source: docs/release-notes in rancher/rke2-docs, with the same dates as for k3s. */
+  /** Source: docs/release-notes in rancher/rke2-docs, of 2026-12-28. */
   rke2: {
-    release: 'v1.37.2+rke2r1',
+    release: 'v1.37.4+rke2r1',
     oldest: '1.34.1',
-    newest: ['1.34.13', '1.35.10', '1.36.6', '1.37.2'],
+    newest: ['1.34.13', '1.35.12', '1.36.8', '1.37.4'],
   },
-  /**
-   * Source: pkg/machinery/compatibility/talos114. The patch is the newest that public repositories
-   * download, in November 2026.
-   */
-  talos: { release: 'v1.14.7', oldest: '1.34.0', newest: ['1.34', '1.35', '1.36', '1.37'] },
+  /** Source: pkg/machinery/compatibility/talos115 in siderolabs/talos, release of 2026-12-23. */
+  talos: {
+    release: 'v1.15.0',
+    oldest: '1.33.0',
+    newest: ['1.33', '1.34', '1.35', '1.36', '1.37', '1.38'],
+  },
   /**
    * Source: the tags of k0sproject/k0s, up to August 2026. The later patches are those that public
    * repositories download, up to November 2026. None of them downloads 1.37.0.
@@ -150,7 +148,7 @@ export const talosConfigForm = '1.12';
 
 /**
  * The oldest Talos that reads the patches and runs a Kubernetes version. Source: siderolabs/talos,
- * pkg/machinery/compatibility: 1.12 runs up to 1.35, 1.13 up to 1.36, and 1.14 up to 1.37.
+ * pkg/machinery/compatibility: 1.12 runs up to 1.35, and so on to 1.15, which runs up to 1.38.
  */
 export function talosMinorFor(kubernetesVersion: string): string {
   const { minor = 0 } = parseRelease(kubernetesVersion) ?? {};

@@ -5,13 +5,12 @@ import { isOlder, parseRelease, type Release } from './release.ts';
  * The etcd of k3s and RKE2, from each Kubernetes version on. A design does not name the build, so a
  * row has the etcd of the first one.
  *
- * Sources: docs/release-notes in rancher/rke2-docs, and scripts/version.sh in the tags of
- * rancher/rke2, up to August 2026. For k3s, docs/release-notes in k3s-io/docs agrees up to 1.33.7
- * and has 1.37, and its issues 14180 to 14183 have 3.6.12. Between these, the rows rest on the
- * go.mod of RKE2, which is built from k3s.
+ * Sources: docs/release-notes and docs/release-notes-old in k3s-io/docs and rancher/rke2-docs, of
+ * 2026-12-28. Both have the same etcd in each release.
  */
 const etcdSince: readonly (readonly [kubernetes: string, etcd: string])[] = [
   ['1.32.0', '3.5.16'],
+  ['1.32.2', '3.5.18'],
   ['1.32.3', '3.5.19'],
   ['1.32.4', '3.5.21'],
   ['1.32.11', '3.5.25'],
@@ -31,14 +30,17 @@ const etcdSince: readonly (readonly [kubernetes: string, etcd: string])[] = [
   ['1.35.1', '3.6.7'],
   ['1.35.6', '3.6.12'],
   ['1.35.7', '3.6.14'],
+  ['1.35.12', '3.6.17'],
   ['1.36.0', '3.6.7'],
   ['1.36.2', '3.6.12'],
   ['1.36.3', '3.6.14'],
+  ['1.36.8', '3.6.17'],
   ['1.37.0', '3.7.1'],
+  ['1.37.4', '3.7.4'],
 ];
 
 /** By etcd minor version, the last Kubernetes version whose etcd the sources show to have it. */
-const lastWithEtcd: Readonly<Record<number, string>> = { 5: '1.33.10', 6: '1.36.3' };
+const lastWithEtcd: Readonly<Record<number, string>> = { 5: '1.33.10', 6: '1.36.8' };
 
 /**
  * From an older 3.5, removed members can return in 3.6. Source: the release notes of both for

@@ -34,7 +34,7 @@ ruleTester(rule, {
     },
     {
       name: 'a version that k3s may not have yet',
-      topology: installing('k3s', '1.37.4'),
+      topology: installing('k3s', '1.37.14'),
       diagnostics: [{ messageId: 'unknown', severity: 'info' }],
       fix: 'suggestion',
     },
