@@ -78,8 +78,7 @@ const sources = patchesOf('k8s.io/kubernetes');
 const oldest = Math.min(...Object.keys(table.kubernetes).map(Number));
 // k8s.io/api has the same releases as Kubernetes, as 0.MINOR.PATCH, and is small.
 for (const [minor, patches] of patchesOf('k8s.io/api')) {
-  // The first release of a minor version is left to others.
-  if (minor < oldest || patches.at(-1) === 0) continue;
+  if (minor < oldest) continue;
   // `k8s.io/api` can have a minor version before `k8s.io/kubernetes`, which kubeadm's facts need.
   const sourcePatches = sources.get(minor);
   if (sourcePatches === undefined) continue;
@@ -95,9 +94,10 @@ for (const [minor, patches] of patchesOf('go.etcd.io/etcd/server/v3')) {
 }
 table.read = new Date().toISOString().slice(0, 10);
 
-// Three minor versions of Kubernetes are supported at a time.
+// Three minor versions of Kubernetes are supported at a time. New designs wait for the first patch.
 const supported = Object.keys(table.kubernetes)
   .map(Number)
+  .filter((minor) => table.kubernetes[minor].patch > 0)
   .toSorted((a, b) => b - a)
   .slice(0, 3);
 const line = table.kubernetes[supported[0] ?? 0].kubeadm.at(-1).etcd.split('.')[1];

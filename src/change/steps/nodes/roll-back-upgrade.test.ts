@@ -35,6 +35,10 @@ it('warns, then checks, then takes every kubelet back, and only then stops the A
   expect(order).toEqual(order.toSorted((a, b) => a - b));
 });
 
+it('has commands for a minor version that has no patch release yet', () => {
+  expect(rollbackOf(stacked().build(), '1.37.4', '1.38.0')).toContain('check 1.37.4 1.38.0');
+});
+
 it.each([
   ['takes etcd from 3.5', stacked(), '1.33.13', '1.34.9'],
   ['several upgrades', stacked(), '1.34.9', '1.36.2'],

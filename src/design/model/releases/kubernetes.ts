@@ -39,16 +39,16 @@ const supportEnds: Readonly<Record<number, string>> = {
 };
 
 /**
- * The first minor version whose kubeadm reads the config API v1beta4, which the files use. 1.37
+ * The first minor version whose kubeadm reads the config API v1beta4, which the files use. 1.38
  * still reads it.
- * Source: kubernetes/kubernetes, cmd/kubeadm/app/apis/kubeadm, of 1.37.3 (2026-11-25).
+ * Source: kubernetes/kubernetes, cmd/kubeadm/app/apis/kubeadm, of 1.38.0 (2026-12-16).
  */
 export const firstMinorWithV1beta4 = 31;
 
 /**
  * The first minor version whose kubelet does not start on a host with cgroup v1 by default.
  * Source: kubernetes/kubernetes, CHANGELOG-1.35 and pkg/kubelet/apis/config/v1beta1/defaults.go
- * (`FailCgroupV1`), of 1.37.3 (2026-11-25).
+ * (`FailCgroupV1`), of 1.38.0 (2026-12-16).
  */
 export const firstMinorWithoutCgroupV1 = 35;
 
@@ -77,7 +77,7 @@ const newestListed = 37;
 /**
  * kubeadm's own feature gates: the first minor version 1.x with the gate, and the first one without
  * it. kubeadm rejects any other gate. Source: kubernetes/kubernetes,
- * cmd/kubeadm/app/features/features.go, of 1.31.0 to 1.37.3 (2026-11-25).
+ * cmd/kubeadm/app/features/features.go, of 1.31.0 to 1.38.0 (2026-12-16).
  */
 const kubeadmGates: Readonly<Record<string, { readonly first: number; readonly gone?: number }>> = {
   PublicKeysECDSA: { first: 19, gone: 37 },

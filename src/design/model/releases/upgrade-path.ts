@@ -41,7 +41,7 @@ export function kubernetesUpgradePath(
     const newest = newestOf(start.minor);
     if (!stacked || newest === undefined) return false;
     const [now, next] = [newest, newestPatch(start.minor + 1) ?? ''].map(kubeadmEtcdRelease);
-    return now?.minor !== next?.minor && (start.patch === undefined || isOlder(start, newest));
+    return now?.minor !== next?.minor && isOlder({ ...start, patch: start.patch ?? 0 }, newest);
   });
 }
 
