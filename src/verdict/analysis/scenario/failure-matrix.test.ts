@@ -134,6 +134,18 @@ describe('the table', () => {
     expect(row('zone-a zone is isolated inside')).toContain('| unavailable | none | no quorum |');
   });
 
+  it('starts the cell of etcd with the voters that count for that side', () => {
+    const index = indexOf(topology().zones(3).stacked(3));
+    const { head, rows } = failureMatrixTable(index, runMatrix(index).matrix, 'en');
+    const cells = rows
+      .filter(([element, , event]) => element === 'zone-a' && event === 'is isolated')
+      .map((row) => [row[3], row[head.indexOf('etcd voters up')]]);
+    expect(Object.fromEntries(cells)).toEqual({
+      inside: '1/3 reachable, 3 running, no quorum',
+      outside: '2/3 reachable, 3 running',
+    });
+  });
+
   it('supports any name in Markdown and CSV', () => {
     const named = twoZoneDesign().with(({ hosts }) => {
       hosts[0]!.name = '=HYPERLINK("http://x")|<b>';
