@@ -94,7 +94,9 @@ describe('the runbook', () => {
       'The firewall for “zone-a” must allow the following traffic between the hosts in this design: `tcp/6443`, `tcp/10250`, `tcp/2379`, `tcp/2380`, `vrrp`, `udp/8472`.',
     );
     expect(runbook).toContain('Exclude `10.0.0.100` from the DHCP range `10.0.0.50-10.0.0.150`');
-    expect(runbook).toContain('`10.0.0.53` that points `api.example.internal` to `10.0.0.100`');
+    expect(runbook).toContain(
+      '`10.0.0.53`, add a record that points `api.example.internal` to `10.0.0.100`',
+    );
     expect(runbook).not.toContain('nonsense');
   });
 });

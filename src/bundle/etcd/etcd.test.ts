@@ -111,7 +111,7 @@ describe('etcd.env', () => {
     const document = withExternalEtcd({ options: [{ name, value }] }).build();
     expect(Object.values(etcdEnvOf(document, 'etcd-1'))).not.toContain('7');
     expect(problemTexts(document)).toContainEqual(
-      expect.stringMatching(new RegExp(`are skipped, .*: ${name}|flag ${name} is skipped`)),
+      expect.stringMatching(new RegExp(`skipped.*: ${name}|flag ${name} is skipped`)),
     );
   });
 

@@ -31,7 +31,7 @@ it('comes with the files of the load balancers, but with no script', () => {
 it('has no steps from one installer to another', () => {
   const { plan, obstacles } = planWithTexts(stackedDesign(3), rke2Design(5));
   expect(plan.steps).toEqual([]);
-  expect(obstacles).toEqual([expect.stringContaining('kubeadm, and the target design RKE2')]);
+  expect(obstacles).toEqual([expect.stringContaining('kubeadm, but the target design uses RKE2')]);
   expect(
     planWithTexts(stackedDesign(3), designWithInstaller('kubeadm', stackedDesign(3))).obstacles,
   ).toEqual([]);

@@ -26,7 +26,7 @@ it('asks only for the quorum while a member is lost', () => {
 it('shows what would be replaced before anything changes', () => {
   const to = stackedDesign(5);
   const [step] = planWithTexts(stackedDesign(3), to).steps('prepare');
-  expect(step?.check).toContain('services in 10.96.0.0/16');
+  expect(step?.check).toContain('service network 10.96.0.0/16');
   expect(step?.check).toContain('grep -F -e 10.96.0.0/16');
   expect(step?.run).toContain("./on lb-1 './lb-1/install.sh --dry-run'");
   expect(step?.run).not.toContain('master-4');

@@ -34,7 +34,7 @@ it('says how long the API is away, and warns of other services', () => {
 
 it('frees the address before install.sh in a plan without commands', () => {
   const [step] = planFor({ installer: 'k3s' }).steps('keep-address');
-  expect(step?.run).toMatch(/^Remove 10\.0\.0\.11 .*\n.*install\.sh.*hosts\/lb-1/m);
+  expect(step?.run).toMatch(/^Permanently remove 10\.0\.0\.11 .*\n.*install\.sh.*hosts\/lb-1/m);
   expect(step?.warnings[0]).toContain('after install.sh finishes on that host');
 });
 

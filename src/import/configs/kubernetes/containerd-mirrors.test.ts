@@ -37,7 +37,7 @@ ${table}.configs."one.example.com".tls]
       'docker.io=https://two.example.com:5000',
       '_default=http://10.0.0.5/v2/all',
     ],
-    notes: [expect.stringContaining('no certificates')],
+    notes: [expect.stringContaining('does not store registry certificates')],
   });
 });
 
@@ -56,7 +56,7 @@ it.each([
 
 it('says if the registry is unknown', () => {
   expect(readMirrors('hosts.toml', host)).toEqual({
-    notes: [expect.stringContaining('is unknown')],
+    notes: [expect.stringContaining('could not determine which registry')],
   });
 });
 
