@@ -9,7 +9,7 @@ it('names hosts that the API cannot lose while another one is away', () => {
   to.hosts.find(({ name }) => name === 'lb-2')!.failureDomain = 'zone-c';
   expect(planWithTexts(design(), to).steps('carry-host')[0]?.warnings).toEqual([
     'During this step, the API depends on lb-1.',
-    expect.stringContaining('turns lb-2 off'),
+    expect.stringContaining('shuts down lb-2'),
   ]);
 });
 
