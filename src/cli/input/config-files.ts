@@ -14,6 +14,7 @@ import {
 } from '../../import/open/config-texts.ts';
 import { hasApiAddressOfNodes } from '../../import/configs/account/dialed-masters.ts';
 import { looksLikePlaybook } from '../../import/configs/evaluate/playbook-file.ts';
+import { onceForCopies } from '../../import/configs/pieces.ts';
 import { withCollectedHosts } from '../../import/configs/tools/collected.ts';
 import { isEnvFile, withEnvValues } from '../../import/open/env-values.ts';
 import { mostFolderFiles } from '../../import/open/folder-files.ts';
@@ -126,12 +127,13 @@ async function unusedEnvFiles(
  */
 function unrecognisedFiles(all: readonly GivenConfig[]): readonly GivenConfig[] {
   if (all.some(looksLikePlaybook)) return [];
+  const isRecognised = onceForCopies(isConfig);
   return withCollectedHosts(all).filter(
     (each) =>
       each.host === undefined &&
       !each.isEnv &&
       !each.isNotUtf8 &&
-      !isConfig(each) &&
+      !isRecognised(each) &&
       !hasApiAddressOfNodes(each),
   );
 }

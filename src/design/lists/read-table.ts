@@ -201,8 +201,7 @@ function isListOfNames(rows: readonly (readonly string[])[]): boolean {
 }
 
 /** Whether a text is a table and not prose: it has headers, columns of names, or only host names. */
-export function looksLikeTable(text: string): boolean {
-  const reading = readTable(text);
+export function looksLikeTable(text: string, reading = readTable(text)): boolean {
   if (!reading.ok) return false;
   const { rows, heads, fields } = reading.table;
   if (isListOfNames(rows)) return true;

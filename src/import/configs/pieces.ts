@@ -1,10 +1,12 @@
+import type { Table } from '../../design/lists/column-fields.ts';
 import type { ListChoices } from '../../design/lists/list-row.ts';
+import { readTable } from '../../design/lists/read-table.ts';
 import { codeBlocks } from '../markdown-blocks.ts';
-import type { ConfigReader } from './facts.ts';
+import type { ConfigReader, GivenConfig } from './facts.ts';
 import { configReaders } from './registry.ts';
 import { terraformReader } from './terraform/terraform.ts';
 import { hasHeredoc } from './text/shell-text.ts';
-import { hostTableReader } from './tools/host-table.ts';
+import { hostTableIn, hostTableReader } from './tools/host-table.ts';
 import { tablesByCluster } from './tools/table-columns.ts';
 
 /** A config within a file, at its original line numbers, with its reader. */
@@ -22,6 +24,25 @@ export interface ConfigPiece {
 const program =
   /\.(?:[cm]?[jt]sx?|py|go|java|kt|rs|rb|php|c|h|cc|cpp|cs|css|html?|vue|svelte|lock|sum)$/i;
 
+const readersOfPrograms = configReaders.filter((each) => each !== hostTableReader);
+
+/** The folders of a path up to that of its host, as in `hosts/cp-1/` or `cp-1/` before `etc/`. */
+const hostFolder = /^.*?(?:\bhosts[/\\][^/\\]+[/\\]|[/\\](?=etc[/\\]))/;
+
+/**
+ * Makes `examine` run once for a file that many hosts have with the same path and text. In an
+ * export, most files are such copies.
+ */
+export function onceForCopies<T>(examine: (given: GivenConfig) => T): (given: GivenConfig) => T {
+  const results = new Map<string, T>();
+  return (given) => {
+    if (given.list) return examine(given);
+    const key = `${given.file.replace(hostFolder, '')}\n${given.text}`;
+    if (!results.has(key)) results.set(key, examine(given));
+    return results.get(key) as T;
+  };
+}
+
 /**
  * Returns the configs in a text: the text itself, the code blocks and tables of a Markdown page, or
  * the files that a script writes. Empty if no reader knows any of them.
@@ -33,11 +54,21 @@ export function findConfigsInText(
 ): readonly ConfigPiece[] {
   // A NUL byte means a binary file that was decoded as text.
   if (program.test(file) || text.includes('\0')) return [];
+  const tablePieces = (table: Table | undefined): ConfigPiece[] =>
+    ((table && tablesByCluster(text, table, list)) ?? [text]).map((each) => ({
+      text: each,
+      reader: hostTableReader,
+    }));
+  if (list) {
+    const reading = readTable(text);
+    return tablePieces(reading.ok ? reading.table : undefined);
+  }
   const blocks = codeBlocks(text);
-  const whole = list ? [hostTableReader] : blocks.length === 0 ? readersFor(text, file) : [];
-  if (whole.length > 0) {
-    const tables = whole.includes(hostTableReader) ? tablesByCluster(text, list) : undefined;
-    return whole.flatMap((reader) => (tables ?? [text]).map((each) => ({ text: each, reader })));
+  if (blocks.length === 0) {
+    const readers = readersFor(text, file, readersOfPrograms);
+    if (readers.length > 0) return readers.map((reader) => ({ text, reader }));
+    const table = hostTableIn(text, file);
+    if (table) return tablePieces(table);
   }
   const configsOfCodeBlock = (block: Block, readers: readonly ConfigReader[]): ConfigPiece[] =>
     readers.map((reader) => ({
@@ -83,9 +114,9 @@ function markdownTablesIn(page: string): Block[] {
  * Returns the first reader that recognises `text`, or all of them if it is a script that writes
  * files.
  */
-function readersFor(text: string, file: string): readonly ConfigReader[] {
+function readersFor(text: string, file: string, readers = configReaders): readonly ConfigReader[] {
   const recognises = (reader: ConfigReader): boolean => reader.canRead(text, file);
-  const first = configReaders.find(recognises);
+  const first = readers.find(recognises);
   if (first === undefined) return [];
-  return first !== terraformReader && hasHeredoc(text) ? configReaders.filter(recognises) : [first];
+  return first !== terraformReader && hasHeredoc(text) ? readers.filter(recognises) : [first];
 }

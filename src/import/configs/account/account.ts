@@ -8,6 +8,7 @@ import type { ImportedDesign } from '../../importer.ts';
 import { withLeftOut } from '../../left-out.ts';
 import type { Fact, GivenConfig } from '../facts.ts';
 import { hostsInFact } from '../assemble/clusters-apart.ts';
+import { onceForCopies } from '../pieces.ts';
 import type { ReadSource } from '../read-sources.ts';
 import { skippedFiles } from '../../kept-notes.ts';
 import { shortName } from '../text/address-port.ts';
@@ -70,7 +71,8 @@ export class Account {
   ) {
     this.#files = files;
     this.#sources = sources;
-    this.#lines = new Map(files.map((given) => [given.file, linesAndAddressesOf(given).lines]));
+    const scan = onceForCopies(linesAndAddressesOf);
+    this.#lines = new Map(files.map((given) => [given.file, scan(given).lines]));
     this.#readers = new Map(sources.map(({ file, reader }) => [file, reader]));
     const used = new Set([
       ...designs.flatMap(({ topology }) => knownAddressesOf(topology)),
@@ -87,7 +89,7 @@ export class Account {
       inner.some((network) => cidrContains(network, address));
     const near = new Set([...used].map(networkOf));
     this.#addresses = files.flatMap((given) =>
-      linesAndAddressesOf(given)
+      scan(given)
         .addresses.filter(({ address }) => !used.has(address))
         .filter(({ address }) => near.has(networkOf(address)) || !isInner(address))
         .map((each) => ({ ...each, file: given.file })),
@@ -218,9 +220,11 @@ export class Account {
     );
     const named = new Set(addresses.map(({ place }) => place));
     const found = new Map<string, LeftOut>();
+    // The copies of a file share their lines.
+    const namesIn = memoizeWeak(numberedNamesIn);
     for (const [file, lines] of stems.size === 0 ? [] : this.#lines) {
       if ((isDocOrExample(file) && !own.has(file)) || isOfOtherProgram(file)) continue;
-      for (const [name, line] of numberedNamesIn(lines)) {
+      for (const [name, line] of namesIn(lines)) {
         const place = `${file}:${line}`;
         if (this.#names.has(name) || !stems.has(stemOf(name)) || found.has(name)) continue;
         if (!named.has(place)) found.set(name, { kind: 'host', place, about: name });
