@@ -108,9 +108,9 @@ function merged({ whole, last, hosts, components, answered }: Edits): Topology {
 }
 
 function withReplaced<T extends { readonly id: string }>(
-  list: readonly T[],
+  list: T[],
   changed: ReadonlyMap<string, T>,
-): readonly T[] {
+): T[] {
   return changed.size === 0 ? list : list.map((each) => changed.get(each.id) ?? each);
 }
 
