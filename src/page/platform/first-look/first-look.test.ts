@@ -48,10 +48,3 @@ it('leaves once the page is whole', async () => {
   removePrerenderedOverlay(() => Promise.resolve());
   await vi.waitFor(() => expect(prerenderedOverlay()).toBeNull(), { timeout: 300_000 });
 });
-
-it('deletes the copy of the page that an earlier release stored, and nothing else', async () => {
-  localStorage.setItem('quorate.look', '{}');
-  localStorage.setItem('quorate.view', '[]');
-  await openPage();
-  expect(Object.keys(localStorage)).toEqual(['quorate.view']);
-});

@@ -13,13 +13,6 @@ const shownLanguage = initialLanguage(language, navigator.languages);
 document.documentElement.lang = languageTags[shownLanguage];
 const shownTheme = applyTheme(preferences);
 
-try {
-  // Deletes the copy of the page that releases before 0.5.0 stored, of up to 1.5 MB.
-  localStorage.removeItem('quorate.look');
-} catch {
-  // A browser that forbids storage has no such copy.
-}
-
 /**
  * The prerendered start page for this language and window size. Undefined unless this is a first
  * visit.
