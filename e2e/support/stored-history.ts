@@ -16,24 +16,6 @@ export async function storedHistory(): Promise<{ name: string; redoSteps: number
   return row && { name: row.topology.metadata.name, redoSteps: row.future.length };
 }
 
-/** Runs in the page: stores an empty history under the design's bare ID, as a tab of 0.13 does. */
-export function storeStepsAsEarlierTab(): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const opening = indexedDB.open('quorate-history');
-    opening.onsuccess = () => {
-      const transaction = opening.result.transaction('steps', 'readwrite');
-      const store = transaction.objectStore('steps');
-      const reading: IDBRequest<{ designId: string }[]> = store.getAll();
-      reading.onsuccess = () => {
-        for (const row of reading.result)
-          store.put({ ...row, designId: row.designId.split(' ')[0], past: [], future: [] });
-      };
-      transaction.oncomplete = () => resolve(opening.result.close());
-      transaction.onerror = () => reject(transaction.error ?? new Error('not stored'));
-    };
-  });
-}
-
 /** Runs in the page: turns the stored history into that of 0.14, which has another key and format. */
 export function storeStepsAsV2(): Promise<void> {
   return new Promise((resolve, reject) => {
@@ -41,11 +23,13 @@ export function storeStepsAsV2(): Promise<void> {
     opening.onsuccess = () => {
       const transaction = opening.result.transaction('steps', 'readwrite');
       const store = transaction.objectStore('steps');
-      const reading: IDBRequest<object[]> = store.getAll();
+      const reading: IDBRequest<{ designId: string }[]> = store.getAll();
       reading.onsuccess = () => {
         store.clear();
-        for (const row of reading.result)
-          store.put(JSON.parse(JSON.stringify(row).replaceAll('quorate/v3', 'quorate/v2')));
+        for (const row of reading.result) {
+          const earlier = { ...row, designId: `${row.designId} quorate/v2` };
+          store.put(JSON.parse(JSON.stringify(earlier).replaceAll('quorate/v3', 'quorate/v2')));
+        }
       };
       transaction.oncomplete = () => resolve(opening.result.close());
       transaction.onerror = () => reject(transaction.error ?? new Error('not stored'));

@@ -1,10 +1,6 @@
 import { storageErrorMessage } from '../../../src/page/platform/storage/storage-fault.ts';
 import { expect, test } from '../../support/fixtures.ts';
-import {
-  storedHistory,
-  storeStepsAsEarlierTab,
-  storeStepsAsV2,
-} from '../../support/stored-history.ts';
+import { storedHistory, storeStepsAsV2 } from '../../support/stored-history.ts';
 import { label, partOfLabel, wholeLabel } from '../../support/labels.ts';
 import { bytesOf, DesignerPage } from '../../support/pages/designer-page.ts';
 import { LibraryDriver } from '../../support/pages/library.ts';
@@ -27,10 +23,10 @@ test('an edit survives an immediate reload', async ({ unopened: designer }) => {
 });
 
 for (const [title, storeOldSteps] of [
-  ['beside a tab of 0.13', storeStepsAsEarlierTab],
-  ['with the steps that 0.14 stored', storeStepsAsV2],
+  ['', () => Promise.resolve()],
+  [', also with the steps that 0.14 stored', storeStepsAsV2],
 ] as const)
-  test(`undo and redo work after a reload, also ${title}`, async ({ unopened: designer }) => {
+  test(`undo and redo work after a reload${title}`, async ({ unopened: designer }) => {
     const { canvas } = designer;
     await designer.startFrom('single-master');
     await canvas.rename(canvas.shapes('host').first(), 'first-name');

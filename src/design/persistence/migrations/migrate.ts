@@ -34,9 +34,6 @@ const migrations: readonly (readonly [format: string, steps: readonly Step[]])[]
   ['quorate/v2', [withNetworkNeedsOnZones, withPlaceholdersOnElements, withImpliedInterfaces]],
 ];
 
-/** The values of `apiVersion` that {@link migrateDocument} converts, oldest first. */
-export const earlierFormats: readonly string[] = migrations.map(([format]) => format);
-
 /** Converts a decoded document of an earlier format to today's. Returns any other value as it is. */
 export function migrateDocument<T>(value: T): T | Fields {
   if (!isRecord(value)) return value;

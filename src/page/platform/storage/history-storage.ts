@@ -3,7 +3,6 @@ import { historyLimit, type History, type HistoryEntry } from '../../../design/c
 import { message } from '../../../design/model/message.ts';
 import { apiVersion, type Topology } from '../../../design/model/topology.ts';
 import { holdSameDesign } from '../../../design/persistence/canonical-text.ts';
-import { earlierFormats } from '../../../design/persistence/migrations/migrate.ts';
 import { parseStoredDesign, serialiseForStorage } from '../../../design/persistence/own-text.ts';
 import { lazyDatabase } from './database.ts';
 
@@ -29,13 +28,8 @@ const database = lazyDatabase<HistorySchema>('quorate-history', (db) => {
   db.createObjectStore('steps', { keyPath: 'designId' }).createIndex('savedAt', 'savedAt');
 });
 
-/** Each format has its own key, because a tab with an earlier version must not replace these steps. */
-const keyOf = (designId: string, format: string = apiVersion): string =>
-  format === 'quorate/v1' ? designId : `${designId} ${format}`;
-
-/** The keys under which earlier versions stored the steps of a design, newest first. */
-const earlierKeysOf = (designId: string): string[] =>
-  earlierFormats.map((format) => keyOf(designId, format)).toReversed();
+/** The key under which version 0.14 stored the steps of a design. The next save deletes it. */
+const earlierKeyOf = (designId: string): string => `${designId} quorate/v2`;
 
 /**
  * Stores the undo steps of a design in this browser. IndexedDB keeps the parts that steps share only
@@ -49,13 +43,13 @@ export async function saveUndoSteps(
   const transaction = (await database()).transaction('steps', 'readwrite');
   const { store } = transaction;
   await store.put({
-    designId: keyOf(designId),
+    designId,
     savedAt: Date.now(),
     topology,
     past: past.slice(-most.steps),
     future: future.slice(0, most.steps),
   });
-  await Promise.all(earlierKeysOf(designId).map((key) => store.delete(key)));
+  await store.delete(earlierKeyOf(designId));
   const oldest = await store.index('savedAt').getAllKeys();
   await Promise.all(oldest.slice(0, -most.designs).map((key) => store.delete(key)));
   await transaction.done;
@@ -67,8 +61,7 @@ export async function loadUndoSteps(
   text: string,
 ): Promise<UndoSteps | undefined> {
   const db = await database();
-  const keys = [keyOf(designId), ...earlierKeysOf(designId)];
-  const row = (await Promise.all(keys.map((key) => db.get('steps', key)))).find(Boolean);
+  const row = (await db.get('steps', earlierKeyOf(designId))) ?? (await db.get('steps', designId));
   return row && undoStepsEndingAt(text, row);
 }
 
@@ -101,7 +94,5 @@ function readSteps(steps: readonly HistoryEntry[]): HistoryEntry[] | undefined {
 
 export async function deleteUndoSteps(designId: string): Promise<void> {
   const db = await database();
-  await Promise.all(
-    [keyOf(designId), ...earlierKeysOf(designId)].map((key) => db.delete('steps', key)),
-  );
+  await Promise.all([designId, earlierKeyOf(designId)].map((key) => db.delete('steps', key)));
 }
