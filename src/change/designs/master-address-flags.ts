@@ -1,4 +1,5 @@
 import { bindAddressProblems } from '../../verdict/conditions/masters.ts';
+import { violationsOf } from '../../verdict/conditions/violations.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message, type Localized, type Message } from '../../design/model/message.ts';
 import type { ProgramOption, Topology } from '../../design/model/topology.ts';
@@ -23,8 +24,8 @@ export function dropMasterAddressFlags(
   goal: Topology,
 ): { readonly now: Topology; readonly goal: Topology; readonly notes: readonly Message[] } {
   const index = indexTopology(goal);
-  const found = [bindAddressProblems(index, { index })].flat().flatMap((problem) => {
-    if (typeof problem !== 'object' || problem.says === undefined || problem.says === 'local') {
+  const found = violationsOf(bindAddressProblems, index).flatMap((problem) => {
+    if (problem.says === undefined || problem.says === 'local') {
       return [];
     }
     const { program, option, address } = { ...usual, ...problem.data };

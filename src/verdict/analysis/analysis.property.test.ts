@@ -88,7 +88,7 @@ const known = [
   'lb/kube-vip-stays',
   'lb/readyz-anonymous',
 ];
-const waivers = Object.keys(conditions).flatMap((rule) =>
+const waivers = [...conditions.keys()].flatMap((rule) =>
   known.includes(rule) ? [] : { rule, severity: 'off' as const, reason: 'Not about failures' },
 );
 

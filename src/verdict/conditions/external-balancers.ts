@@ -10,6 +10,7 @@ import { domainChain, hostOf, type TopologyIndex } from '../../design/graph/topo
 import { partId } from '../../design/model/ids.ts';
 import type { ExternalLoadBalancer, FailureDomain } from '../../design/model/topology.ts';
 import { nameList, type Condition } from './condition.ts';
+import { scopeOf } from './scopes.ts';
 import { devicesOf, type BalancerDevice } from '../../design/model/load-balancing/devices.ts';
 import { ipFamily } from '../../design/model/network/ip.ts';
 
@@ -21,8 +22,9 @@ export function deviceZonesPartId({ id }: { readonly id: string }): string {
   return partId(id, 'zones');
 }
 
-export const externalBalancers = ({ topology }: TopologyIndex): readonly ExternalLoadBalancer[] =>
-  topology.endpoints.filter((each) => each.kind === 'external-lb');
+const eachExternalBalancer = scopeOf<ExternalLoadBalancer>('endpoint', ({ topology }) =>
+  topology.endpoints.filter((each) => each.kind === 'external-lb'),
+);
 
 /** The zones of the devices whose location is known. Undefined for a location outside any zone. */
 export function deviceZones(
@@ -111,59 +113,64 @@ export function sharedDevicePlaces(
 export const devicesLackRedundancy: Condition<
   ExternalLoadBalancer,
   'single' | 'oneZone' | 'unknown'
-> = (endpoint, { index }) => {
-  const found = sharedDevicePlaces(index, endpoint);
-  const known = deviceZones(index, endpoint);
-  const isPlaced = known.length > 0 && known.length === endpoint.devices.length;
-  const mayShareZone =
-    masterZones(index).length > 1 &&
-    masterZones(index).some((zone) => known.every((each) => each === zone));
-  const stops = !isPlaced && mayShareZone ? [deviceZonesPartId(endpoint)] : [];
-  if (endpoint.devices.length === 1 && index.controlPlanes.length > 1) {
-    return { says: 'single', stops };
-  }
-  if (found === undefined) return false;
-  const [place] = found.shared;
-  if (!devicesOrPair(endpoint).every((each) => isLocatedIn(index, each, place))) {
-    const data = { kind: failureDomainKindNames[place.kind] };
+> = {
+  id: 'lb/external-devices',
+  scope: eachExternalBalancer,
+  wrong: (endpoint, { index }) => {
+    const found = sharedDevicePlaces(index, endpoint);
+    const known = deviceZones(index, endpoint);
+    const isPlaced = known.length > 0 && known.length === endpoint.devices.length;
+    const mayShareZone =
+      masterZones(index).length > 1 &&
+      masterZones(index).some((zone) => known.every((each) => each === zone));
+    const stops = !isPlaced && mayShareZone ? [deviceZonesPartId(endpoint)] : [];
+    if (endpoint.devices.length === 1 && index.controlPlanes.length > 1) {
+      return { says: 'single', stops };
+    }
+    if (found === undefined) return false;
+    const [place] = found.shared;
+    if (!devicesOrPair(endpoint).every((each) => isLocatedIn(index, each, place))) {
+      const data = { kind: failureDomainKindNames[place.kind] };
+      return {
+        says: 'unknown',
+        data,
+        stops,
+        assumes: { fact: 'device-zones', element: endpoint.id },
+      };
+    }
+    const masters = found.places.filter((each) =>
+      hostsOf(index, index.controlPlanes).some((host) => isLocatedIn(index, host, each)),
+    );
     return {
-      says: 'unknown',
-      data,
-      stops,
-      assumes: { fact: 'device-zones', element: endpoint.id },
+      says: 'oneZone',
+      data: { zone: place.name, zones: nameList(masters) },
+      on: [endpoint, place],
     };
-  }
-  const masters = found.places.filter((each) =>
-    hostsOf(index, index.controlPlanes).some((host) => isLocatedIn(index, host, each)),
-  );
-  return {
-    says: 'oneZone',
-    data: { zone: place.name, zones: nameList(masters) },
-    on: [endpoint, place],
-  };
+  },
 };
 
 /**
  * Reports an external load balancer whose address cannot, or may not, fail over to its devices in
  * another site.
  */
-export const lacksSiteFailover: Condition<ExternalLoadBalancer, 'unknown' | 'stays' | 'address'> = (
-  endpoint,
-  { index },
-) => {
-  const placed = devicesOf(endpoint).flatMap(({ id, failureDomain }) => {
-    const site = enclosingSiteOf(index, failureDomain);
-    return site === undefined ? [] : [{ id, site }];
-  });
-  const home = placed[0]?.site;
-  const stops = placed.filter(({ site }) => site !== home).map(({ id }) => id);
-  if (home === undefined || stops.length === 0) return false;
-  const { siteFailover, address } = endpoint;
-  const data = { site: home.name, address };
-  if (siteFailover === 'none') return { says: 'stays', data, stops };
-  if (siteFailover === 'dns' && ipFamily(address) !== undefined)
-    return { says: 'address', severity: 'error', data, stops };
-  const assumes = { fact: 'site-failover', element: endpoint.id } as const;
-  const isOpen = siteFailover === undefined && !movesByLayer2(index, endpoint);
-  return isOpen && { says: 'unknown', data, assumes };
+export const lacksSiteFailover: Condition<ExternalLoadBalancer, 'unknown' | 'stays' | 'address'> = {
+  id: 'lb/external-address',
+  scope: eachExternalBalancer,
+  wrong: (endpoint, { index }) => {
+    const placed = devicesOf(endpoint).flatMap(({ id, failureDomain }) => {
+      const site = enclosingSiteOf(index, failureDomain);
+      return site === undefined ? [] : [{ id, site }];
+    });
+    const home = placed[0]?.site;
+    const stops = placed.filter(({ site }) => site !== home).map(({ id }) => id);
+    if (home === undefined || stops.length === 0) return false;
+    const { siteFailover, address } = endpoint;
+    const data = { site: home.name, address };
+    if (siteFailover === 'none') return { says: 'stays', data, stops };
+    if (siteFailover === 'dns' && ipFamily(address) !== undefined)
+      return { says: 'address', severity: 'error', data, stops };
+    const assumes = { fact: 'site-failover', element: endpoint.id } as const;
+    const isOpen = siteFailover === undefined && !movesByLayer2(index, endpoint);
+    return isOpen && { says: 'unknown', data, assumes };
+  },
 };

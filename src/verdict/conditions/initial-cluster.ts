@@ -10,7 +10,7 @@ import {
 } from '../../design/model/control-plane/etcd-options.ts';
 import { canonicalIp, ipFamily } from '../../design/model/network/ip.ts';
 import type { EtcdCluster } from '../../design/model/topology.ts';
-import type { Condition, Violation } from './condition.ts';
+import type { Check, Violation } from './condition.ts';
 import { peerOption } from './etcd.ts';
 
 export const listOption = 'initial-cluster';
@@ -20,7 +20,7 @@ export const listOption = 'initial-cluster';
  * cluster, because etcd reads it only on its first start. Skips URLs without TLS and loopback URLs,
  * which etcd/plain-http and etcd/advertise-loopback report.
  */
-export const wrongInitialCluster: Condition<EtcdCluster, Text> = (cluster, { index }) =>
+export const wrongInitialCluster: Check<EtcdCluster, Text> = (cluster, { index }) =>
   [...memberListProblems(index, cluster), ...sharedPeerUrlProblems(index, cluster)].map(
     (problem) => ({
       ...problem,

@@ -13,6 +13,7 @@ import { groupBy } from '../../design/model/utils/group-by.ts';
 import type { Component, LoadBalancer } from '../../design/model/topology.ts';
 import { findUnknownFact } from '../../design/model/provenance/unknown-facts.ts';
 import type { Condition } from './condition.ts';
+import { eachLoadBalancer, wholeDesign } from './scopes.ts';
 import { partId } from '../../design/model/ids.ts';
 import { conflictingListener } from '../../design/graph/listeners.ts';
 
@@ -44,30 +45,35 @@ export function idsToFailAllRequests(index: TopologyIndex, id: string): string[]
     : inboundPathIds(index, id);
 }
 
-export const terminatesTls: Condition<LoadBalancer> = (balancer, { index }) =>
-  loadBalancerSettings(balancer).mode === 'http' && {
-    stops: idsToFailAllRequests(index, balancer.id),
-  };
+export const terminatesTls: Condition<LoadBalancer> = {
+  id: 'lb/l7-mode',
+  scope: eachLoadBalancer,
+  wrong: (balancer, { index }) =>
+    loadBalancerSettings(balancer).mode === 'http' && {
+      stops: idsToFailAllRequests(index, balancer.id),
+    },
+};
 
 /**
  * The file descriptors that a load balancer needs: for each connection, and for everything else.
  */
 export const neededOpenFiles = { perConnection: 2, others: 64 } as const;
 
-export const fileLimitTooLow: Condition<LoadBalancer, 'haproxy' | 'nginx'> = (
-  balancer,
-  { index },
-) => {
-  const { software } = balancer;
-  if (software === 'lvs' || software === 'none') return false;
-  const { maxConnections: connections, fileLimit: files } = loadBalancerSettings(balancer);
-  const needed = neededOpenFiles.perConnection * connections + neededOpenFiles.others;
-  if (files >= needed) return false;
-  const assumes = findUnknownFact(index.topology, 'file-limit', balancer.id);
-  const problem = { says: software, data: { files, needed, connections }, assumes };
-  return software === 'nginx'
-    ? { ...problem, severity: 'warning' }
-    : { ...problem, stops: [proxyPartId(balancer)] };
+export const fileLimitTooLow: Condition<LoadBalancer, 'haproxy' | 'nginx'> = {
+  id: 'lb/fd-limit',
+  scope: eachLoadBalancer,
+  wrong: (balancer, { index }) => {
+    const { software } = balancer;
+    if (software === 'lvs' || software === 'none') return false;
+    const { maxConnections: connections, fileLimit: files } = loadBalancerSettings(balancer);
+    const needed = neededOpenFiles.perConnection * connections + neededOpenFiles.others;
+    if (files >= needed) return false;
+    const assumes = findUnknownFact(index.topology, 'file-limit', balancer.id);
+    const problem = { says: software, data: { files, needed, connections }, assumes };
+    return software === 'nginx'
+      ? { ...problem, severity: 'warning' }
+      : { ...problem, stops: [proxyPartId(balancer)] };
+  },
 };
 
 /**
@@ -81,34 +87,42 @@ export function hasKnownPort({ topology }: TopologyIndex, { id }: LoadBalancer):
   );
 }
 
-export const portTaken: Condition<LoadBalancer> = (balancer, { index }) => {
-  const { port } = balancer;
-  const host = hostOf(index, balancer);
-  const listener = conflictingListener(index, balancer, port);
-  if (host === undefined || listener === undefined) return false;
-  if (!hasProxy(balancer) || !hasKnownPort(index, balancer)) return false;
-  const data = { port, host: host.name, listener };
-  return { data, on: [balancer, host], stops: [proxyPartId(balancer)] };
+export const portTaken: Condition<LoadBalancer> = {
+  id: 'lb/port-clash',
+  scope: eachLoadBalancer,
+  wrong: (balancer, { index }) => {
+    const { port } = balancer;
+    const host = hostOf(index, balancer);
+    const listener = conflictingListener(index, balancer, port);
+    if (host === undefined || listener === undefined) return false;
+    if (!hasProxy(balancer) || !hasKnownPort(index, balancer)) return false;
+    const data = { port, host: host.name, listener };
+    return { data, on: [balancer, host], stops: [proxyPartId(balancer)] };
+  },
 };
 
 /**
  * Reports a load balancer that binds to the VIP without `ip_nonlocal_bind`. Only a standby fails to
  * start, because the holder has the address.
  */
-export const lacksNonlocalBind: Condition<LoadBalancer> = (balancer, { index }) => {
-  const { bindTo, nonlocalBind } = loadBalancerSettings(balancer);
-  const vips = (index.vipsOf.get(balancer.id) ?? []).filter(
-    ({ address }) => canonicalIp(address) !== undefined,
-  );
-  if (bindTo !== 'vip' || nonlocalBind || vips.length === 0) return false;
-  const isStandby = vips.some(({ members }) =>
-    members.some((id) => {
-      const other = index.components.get(id);
-      return other?.kind === 'load-balancer' && other.priority > balancer.priority;
-    }),
-  );
-  const assumes = findUnknownFact(index.topology, 'nonlocal-bind', balancer.id);
-  return { stops: isStandby ? [proxyPartId(balancer)] : [], assumes };
+export const lacksNonlocalBind: Condition<LoadBalancer> = {
+  id: 'lb/vip-bind',
+  scope: eachLoadBalancer,
+  wrong: (balancer, { index }) => {
+    const { bindTo, nonlocalBind } = loadBalancerSettings(balancer);
+    const vips = (index.vipsOf.get(balancer.id) ?? []).filter(
+      ({ address }) => canonicalIp(address) !== undefined,
+    );
+    if (bindTo !== 'vip' || nonlocalBind || vips.length === 0) return false;
+    const isStandby = vips.some(({ members }) =>
+      members.some((id) => {
+        const other = index.components.get(id);
+        return other?.kind === 'load-balancer' && other.priority > balancer.priority;
+      }),
+    );
+    const assumes = findUnknownFact(index.topology, 'nonlocal-bind', balancer.id);
+    return { stops: isStandby ? [proxyPartId(balancer)] : [], assumes };
+  },
 };
 
 /** The fallback backend server name, for a master whose name has no usable characters. */
@@ -118,28 +132,32 @@ export const nameOfServer = 'master';
  * Reports masters whose names give the same backend server name as an earlier master's. Each is
  * reported once, not once per load balancer.
  */
-export const duplicateBackendName: Condition<TopologyIndex> = (index) => {
-  const found = new Map<Component, { balancers: LoadBalancer[]; first: Component }>();
-  for (const balancer of index.loadBalancers) {
-    const backends = controlPlaneBackendsOf(index, balancer.id).map(({ component }) => component);
-    const byServer = groupBy([...new Set(backends)], ({ name }) =>
-      identifierSlug(name, nameOfServer).toLowerCase(),
-    );
-    for (const [first, ...others] of byServer.values()) {
-      for (const master of others) {
-        const known = found.get(master) ?? { balancers: [], first };
-        known.balancers.push(balancer);
-        found.set(master, known);
+export const duplicateBackendName: Condition<TopologyIndex> = {
+  id: 'naming/haproxy-server',
+  scope: wholeDesign,
+  wrong: (index) => {
+    const found = new Map<Component, { balancers: LoadBalancer[]; first: Component }>();
+    for (const balancer of index.loadBalancers) {
+      const backends = controlPlaneBackendsOf(index, balancer.id).map(({ component }) => component);
+      const byServer = groupBy([...new Set(backends)], ({ name }) =>
+        identifierSlug(name, nameOfServer).toLowerCase(),
+      );
+      for (const [first, ...others] of byServer.values()) {
+        for (const master of others) {
+          const known = found.get(master) ?? { balancers: [], first };
+          known.balancers.push(balancer);
+          found.set(master, known);
+        }
       }
     }
-  }
-  return Array.from(found, ([master, { balancers, first }]) => {
-    const [loadBalancer] = balancers;
-    const names = { name: master.name, first: first.name, loadBalancer: loadBalancer! };
-    return {
-      data: { ...names, server: identifierSlug(master.name, nameOfServer) },
-      on: [master, first, loadBalancer!] as const,
-      stops: balancers.filter(({ software }) => software === 'haproxy').map(proxyPartId),
-    };
-  });
+    return Array.from(found, ([master, { balancers, first }]) => {
+      const [loadBalancer] = balancers;
+      const names = { name: master.name, first: first.name, loadBalancer: loadBalancer! };
+      return {
+        data: { ...names, server: identifierSlug(master.name, nameOfServer) },
+        on: [master, first, loadBalancer!] as const,
+        stops: balancers.filter(({ software }) => software === 'haproxy').map(proxyPartId),
+      };
+    });
+  },
 };

@@ -7,6 +7,7 @@ import {
   type Condition,
   type Violation,
 } from './condition.ts';
+import { wholeDesign } from './scopes.ts';
 
 type Overlap = Violation<'subnet' | 'hosts'>;
 
@@ -14,13 +15,17 @@ type Overlap = Violation<'subnet' | 'hosts'>;
  * Reports host addresses inside the pod network. Those hosts count as down, because nodes route
  * their packets into the pod network.
  */
-export const hostsInPodNetwork: Condition<TopologyIndex, 'subnet' | 'hosts'> = (index) =>
-  overlapsWithHostNetwork(index, index.topology.cluster.podSubnets).map((overlap) => ({
-    ...overlap,
-    stops: index.topology.hosts.flatMap(({ id, addresses }) =>
-      addresses.some((each) => cidrContains(String(overlap.data?.['cidr']), each)) ? [id] : [],
-    ),
-  }));
+export const hostsInPodNetwork: Condition<TopologyIndex, 'subnet' | 'hosts'> = {
+  id: 'network/pod-node-overlap',
+  scope: wholeDesign,
+  wrong: (index) =>
+    overlapsWithHostNetwork(index, index.topology.cluster.podSubnets).map((overlap) => ({
+      ...overlap,
+      stops: index.topology.hosts.flatMap(({ id, addresses }) =>
+        addresses.some((each) => cidrContains(String(overlap.data?.['cidr']), each)) ? [id] : [],
+      ),
+    })),
+};
 
 /**
  * Returns overlaps of pod or service networks with host subnets and host addresses. Addresses in an

@@ -2,7 +2,13 @@ import { expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { ruleById } from '../diagnostics/registry.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { conditions, isDisabledByFault, configFaultsOf, withoutConfigFaults } from './stops.ts';
+import {
+  conditions,
+  isCondition,
+  isDisabledByFault,
+  configFaultsOf,
+  withoutConfigFaults,
+} from './stops.ts';
 
 const inHttpMode = () => {
   const design = topology().stacked(3).loadBalancers(1, { mode: 'http' }).build();
@@ -39,5 +45,13 @@ it('can leave out what nobody knows', () => {
 });
 
 it('has a rule for every condition', () => {
-  expect(Object.keys(conditions).filter((id) => !ruleById.has(id))).toEqual([]);
+  expect([...conditions.keys()].filter((id) => !ruleById.has(id))).toEqual([]);
+});
+
+it('runs every condition of this folder, each under its own ID', () => {
+  const files = import.meta.glob<Record<string, unknown>>(['./*.ts', '!./*.test.ts'], {
+    eager: true,
+  });
+  const exported = Object.values(files).flatMap((file) => Object.values(file).filter(isCondition));
+  expect([...conditions.keys()]).toEqual(exported.map(({ id }) => id).toSorted());
 });

@@ -1,38 +1,21 @@
 import { indexWithoutAssumptions } from '../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { virtualIps } from '../../design/graph/virtual-ips.ts';
 import { memoizeWeak } from '../../design/model/utils/memoize.ts';
-import type {
-  Endpoint,
-  EtcdCluster,
-  Host,
-  LoadBalancer,
-  VipEndpoint,
-} from '../../design/model/topology.ts';
 import type { UnknownFact } from '../../design/model/provenance/unknown-facts.ts';
 import { isWaived } from '../../design/model/requirements/waivers.ts';
-import {
-  endpointMatchesNothing,
-  endpointIsOneMaster,
-  unusedEndpoint,
-  endpointPortMismatch,
-} from './api-endpoint.ts';
 import type { Condition } from './condition.ts';
+import { violationsOf } from './violations.ts';
+import * as apiEndpoint from './api-endpoint.ts';
 import * as etcd from './etcd.ts';
-import {
-  lacksSiteFailover,
-  devicesLackRedundancy,
-  externalBalancers,
-} from './external-balancers.ts';
-import { ipFamilyMismatch } from './families.ts';
-import { portBlocked } from './firewalls.ts';
-import { faultyElements, importedFaults } from './imported-faults.ts';
-import * as balancers from './load-balancers.ts';
+import * as externalBalancers from './external-balancers.ts';
+import * as families from './families.ts';
+import * as firewalls from './firewalls.ts';
+import * as importedFaults from './imported-faults.ts';
+import * as loadBalancers from './load-balancers.ts';
 import * as masters from './masters.ts';
-import { hostsInPodNetwork } from './overlaps.ts';
-import { overridingFlags } from './overriding-flags.ts';
-import { violationFinder } from './violations.ts';
-import { rejectedReadyzChecks } from './rejected-readyz-checks.ts';
+import * as overlaps from './overlaps.ts';
+import * as overridingFlags from './overriding-flags.ts';
+import * as rejectedReadyzChecks from './rejected-readyz-checks.ts';
 import * as vips from './vips.ts';
 
 /**
@@ -50,75 +33,34 @@ export interface Stop {
   readonly assumes?: UnknownFact | undefined;
 }
 
-/** Runs one condition on a design, and returns the faults that disable parts of it. */
-type Check = (index: TopologyIndex) => readonly Omit<Stop, 'rule'>[];
+/** The files that export conditions. */
+const files: readonly Readonly<Record<string, unknown>>[] = [
+  apiEndpoint,
+  etcd,
+  externalBalancers,
+  families,
+  firewalls,
+  importedFaults,
+  loadBalancers,
+  masters,
+  overlaps,
+  overridingFlags,
+  rejectedReadyzChecks,
+  vips,
+];
 
-function faultCheck<Element extends object>(
-  elementsOf: (index: TopologyIndex) => readonly Element[],
-  condition: Condition<Element, string>,
-): Check {
-  const problemsIn = violationFinder(elementsOf, condition);
-  return (index) =>
-    problemsIn(index).flatMap(({ about, stops: ids = [], assumes }) =>
-      ids.length === 0 ? [] : [{ about, ids, ...(assumes && { assumes }) }],
-    );
+/** Whether an export is a condition. Its element type is erased. */
+export function isCondition(value: unknown): value is Condition<unknown, string> {
+  return value instanceof Object && 'wrong' in value;
 }
 
-const allEndpoints = ({ topology }: TopologyIndex): readonly Endpoint[] => topology.endpoints;
-const wholeDesign = (index: TopologyIndex): TopologyIndex[] => [index];
-const allHosts = ({ topology }: TopologyIndex): readonly Host[] => topology.hosts;
-const allEtcdClusters = ({ topology }: TopologyIndex): readonly EtcdCluster[] =>
-  topology.etcdClusters;
-const allBalancers = ({ loadBalancers }: TopologyIndex): readonly LoadBalancer[] => loadBalancers;
-const keepalivedVips = ({ topology }: TopologyIndex): { readonly endpoint: VipEndpoint }[] =>
-  topology.endpoints.flatMap((endpoint) => (endpoint.kind === 'vip' ? [{ endpoint }] : []));
-
-/**
- * The checks for faults that disable parts of a design, by the ID of the rule that reports them.
- */
-export const conditions = {
-  'control-plane/bind-address': faultCheck(wholeDesign, masters.bindAddressProblems),
-  'control-plane/colocated': faultCheck(allHosts, masters.mastersShareHost),
-  'control-plane/endpoint-mismatch': faultCheck(wholeDesign, endpointMatchesNothing),
-  'control-plane/endpoint-node-ip': faultCheck(wholeDesign, endpointIsOneMaster),
-  'control-plane/endpoint-port': faultCheck(allEndpoints, endpointPortMismatch),
-  'control-plane/endpoint-unused': faultCheck(allEndpoints, unusedEndpoint),
-  'control-plane/overriding-flag': faultCheck(wholeDesign, overridingFlags),
-  'control-plane/unusable-setting': faultCheck(wholeDesign, vips.invalidInterfaces),
-  'etcd/advertise-loopback': faultCheck(allEtcdClusters, etcd.advertisesLoopback),
-  'etcd/election-max': faultCheck(allEtcdClusters, etcd.electionTimeoutTooLong),
-  'etcd/election-ratio': faultCheck(allEtcdClusters, etcd.electionTimeoutTooShort),
-  'etcd/listen-dns': faultCheck(allEtcdClusters, etcd.listensOnDnsName),
-  'etcd/removed-flag': faultCheck(allEtcdClusters, etcd.usesRemovedEtcdFlag),
-  'etcd/state-flag': faultCheck(allEtcdClusters, etcd.wrongInitialClusterState),
-  'lb/external-address': faultCheck(externalBalancers, lacksSiteFailover),
-  'lb/external-devices': faultCheck(externalBalancers, devicesLackRedundancy),
-  'lb/fd-limit': faultCheck(allBalancers, balancers.fileLimitTooLow),
-  'lb/imported-fault': faultCheck(faultyElements, importedFaults),
-  'lb/kube-vip-stays': faultCheck(allEndpoints, vips.kubeVipOutlivesMaster),
-  'lb/l7-mode': faultCheck(allBalancers, balancers.terminatesTls),
-  'lb/port-clash': faultCheck(allBalancers, balancers.portTaken),
-  'lb/priority-255': faultCheck(allBalancers, vips.invalidPriority),
-  'lb/readyz-anonymous': faultCheck(wholeDesign, rejectedReadyzChecks),
-  'lb/script-user': faultCheck(keepalivedVips, vips.scriptUserMissing),
-  'lb/vip-bind': faultCheck(allBalancers, balancers.lacksNonlocalBind),
-  'lb/vip-duplicate': faultCheck(virtualIps, vips.duplicateVipAddress),
-  'lb/vip-is-host-ip': faultCheck(virtualIps, vips.vipUsesHostAddress),
-  'lb/vip-subnet': faultCheck(virtualIps, vips.vipOutsideSubnet),
-  'lb/vrid-range': faultCheck(keepalivedVips, vips.invalidRouterId),
-  'lb/vrid-collision': faultCheck(keepalivedVips, vips.sharedRouterId),
-  'lb/vrrp-firewall': faultCheck(wholeDesign, vips.vrrpBlocked),
-  'lb/vrrp-public-cloud': faultCheck(virtualIps, vips.vipInPublicCloud),
-  'lb/vrrp-strict': faultCheck(keepalivedVips, vips.vrrpStrictConflict),
-  'naming/etcd-name': faultCheck(allEtcdClusters, etcd.duplicateMemberName),
-  'naming/haproxy-server': faultCheck(wholeDesign, balancers.duplicateBackendName),
-  'network/family-mismatch': faultCheck(wholeDesign, ipFamilyMismatch),
-  'network/ip-duplicate': faultCheck(wholeDesign, masters.duplicateAddress),
-  'network/pod-node-overlap': faultCheck(wholeDesign, hostsInPodNetwork),
-  'network/port-blocked': faultCheck(wholeDesign, portBlocked),
-  'network/service-order': faultCheck(wholeDesign, masters.serviceFamilyMismatch),
-  'network/vip-in-cluster-cidr': faultCheck(virtualIps, vips.vipInClusterNetwork),
-} as const satisfies Readonly<Record<string, Check>>;
+/** The conditions by their rule's ID. Sorted, because the order of exports depends on the bundler. */
+export const conditions: ReadonlyMap<string, Condition<unknown, string>> = new Map(
+  files
+    .flatMap((file) => Object.values(file).filter(isCondition))
+    .toSorted((a, b) => (a.id < b.id ? -1 : 1))
+    .map((condition) => [condition.id, condition]),
+);
 
 const known = new WeakMap<TopologyIndex, readonly Stop[]>();
 
@@ -131,9 +73,11 @@ export function configFaultsOf(index: TopologyIndex): readonly Stop[] {
   if (stops === undefined) {
     const { waivers } = index.topology.checks;
     const stated = indexWithoutAssumptions(index);
-    stops = Object.entries<Check>(conditions).flatMap(([rule, check]) =>
-      check(stated).flatMap((stop) =>
-        isWaived(waivers, rule, stop.about) ? [] : [{ rule, ...stop }],
+    stops = [...conditions].flatMap(([rule, condition]) =>
+      violationsOf(condition, stated).flatMap(({ about, stops: ids = [], assumes }) =>
+        ids.length === 0 || isWaived(waivers, rule, about)
+          ? []
+          : [{ rule, about, ids, ...(assumes && { assumes }) }],
       ),
     );
     known.set(index, stops);

@@ -1,6 +1,6 @@
 import { bindAddressProblems } from '../../../conditions/masters.ts';
 import { programOfOptions, withoutOption, type OptionList } from '../../support/cluster-options.ts';
-import { ruleOnDesign } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
 const OPTION = 'bind-address';
 const optionLists = Object.keys(programOfOptions) as OptionList[];
@@ -8,8 +8,8 @@ const optionLists = Object.keys(programOfOptions) as OptionList[];
 /**
  * Reports address flags that do not suit every master. kubeadm gives all masters the same flags.
  */
-export const rule = ruleOnDesign({
-  id: 'control-plane/bind-address',
+export const rule = defineRule({
+  ...bindAddressProblems,
   severity: 'warning',
   title: 'API server listens on only one address',
   says: {
@@ -41,7 +41,6 @@ export const rule = ruleOnDesign({
     'kubernetes/pkg/controlplane/reconcilers/lease.go (one lease for each advertised address)',
     'rancher/rke2 issue 9179: https://github.com/rancher/rke2/issues/9179',
   ],
-  wrong: bindAddressProblems,
   // The fix removes the flag. To restrict access, the user must use a firewall instead.
   fix: (index, _, { messageId, data }) => {
     if (!['shared', 'advertised', 'front'].includes(messageId)) {

@@ -1,10 +1,10 @@
 import { mastersShareHost } from '../../../conditions/masters.ts';
 import { addEmptyHost, addComponentToHost } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnHost } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnHost({
-  id: 'control-plane/colocated',
+export const rule = defineRule({
+  ...mastersShareHost,
   severity: 'error',
   title: 'Several masters on one host',
   says: {
@@ -15,7 +15,6 @@ export const rule = ruleOnHost({
   remedy: 'Put each master on its own host.',
   weakPoint: 'setting',
   references: [references.kubeadmHa, references.portsProtocols],
-  wrong: mastersShareHost,
   fix: (host, { index }, { targets: [, , ...surplus] }) => ({
     suggestion: 'Move the other masters to new hosts',
     edit: (draft) => {

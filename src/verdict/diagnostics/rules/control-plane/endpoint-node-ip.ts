@@ -1,10 +1,10 @@
 import { endpointIsOneMaster } from '../../../conditions/api-endpoint.ts';
 import { pointToSharedEndpointFix } from '../../support/api-endpoint.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnDesign } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnDesign({
-  id: 'control-plane/endpoint-node-ip',
+export const rule = defineRule({
+  ...endpointIsOneMaster,
   severity: 'error',
   title: 'API endpoint is a single master',
   says: {
@@ -14,6 +14,5 @@ export const rule = ruleOnDesign({
   remedy: 'Use a DNS name or VIP that points to all masters.',
   field: 'endpoint',
   references: [references.kubeadmHa],
-  wrong: endpointIsOneMaster,
   fix: pointToSharedEndpointFix,
 });

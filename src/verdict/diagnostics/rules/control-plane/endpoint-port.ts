@@ -4,10 +4,10 @@ import { DesignDraft } from '../../../../design/commands/draft.ts';
 import { conflictingListener } from '../../../../design/graph/listeners.ts';
 import { endpointPortMismatch } from '../../../conditions/api-endpoint.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnEndpoint } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnEndpoint({
-  id: 'control-plane/endpoint-port',
+export const rule = defineRule({
+  ...endpointPortMismatch,
   severity: 'error',
   title: 'Clients connect to the wrong port',
   says: {
@@ -23,7 +23,6 @@ export const rule = ruleOnEndpoint({
     'Use the same port for the endpoint and for the load balancers or API servers directly behind it.',
   field: 'port',
   references: [references.kubeadmHa, references.kubeadmConsiderations],
-  wrong: endpointPortMismatch,
   // The fix picks one port for all load balancers. It skips ports that another program uses, or
   // that would break another endpoint.
   fix: (endpoint, { index }) => {

@@ -1,10 +1,10 @@
 import { unusedEndpoint } from '../../../conditions/api-endpoint.ts';
 import { pointClientsTo } from '../../../../design/commands/layers/point-clients-to.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnEndpoint } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnEndpoint({
-  id: 'control-plane/endpoint-unused',
+export const rule = defineRule({
+  ...unusedEndpoint,
   severity: 'info',
   title: 'Unused API endpoint',
   says: {
@@ -15,7 +15,6 @@ export const rule = ruleOnEndpoint({
   why: 'The installer writes a single name or address into every kubeconfig. If that endpoint fails, clients do not fail over to another one.',
   remedy: 'Point the API endpoint to the VIP or load balancer that clients should use.',
   references: [references.kubeadmHa],
-  wrong: unusedEndpoint,
   // Offer a fix only if the used endpoint depends on one host. Two redundant endpoints may be meant
   // for different clients.
   fix: ({ id, name }, _, { messageId }) =>

@@ -1,10 +1,10 @@
 import { overridingFlags } from '../../../conditions/overriding-flags.ts';
 import { withoutOption, type OptionList } from '../../support/cluster-options.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnDesign } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnDesign({
-  id: 'control-plane/overriding-flag',
+export const rule = defineRule({
+  ...overridingFlags,
   severity: 'error',
   title: 'A flag contradicts the design',
   says: {
@@ -18,7 +18,6 @@ export const rule = ruleOnDesign({
   remedy: 'Remove the flag, and change the corresponding setting in the design instead.',
   remedies: { folder: 'Remove the flag. To give etcd its own disk, mount it at /var/lib/etcd.' },
   references: [references.kubeadmHa, references.etcdOptions],
-  wrong: overridingFlags,
   fix: (index, _, { messageId, data, targets: [{ id }] }) => {
     const option = String(data['flag']);
     const label = { suggestion: 'Remove {option}', data: { option } };

@@ -5,10 +5,10 @@ import {
   isLoopbackOrWildcardUrl,
 } from '../../../../design/model/control-plane/etcd-options.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnEtcd } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnEtcd({
-  id: 'etcd/advertise-loopback',
+export const rule = defineRule({
+  ...advertisesLoopback,
   severity: 'error',
   title: 'etcd advertises an unreachable address',
   says: {
@@ -24,7 +24,6 @@ export const rule = ruleOnEtcd({
     'etcd FAQ, "What is the difference between listen-<client,peer>-urls, advertise-client-urls or initial-advertise-peer-urls?": https://etcd.io/docs/v3.6/faq/',
     references.etcdClustering,
   ],
-  wrong: advertisesLoopback,
   fix: (cluster) => {
     const wrong = findEtcdFlagUrls(cluster, advertiseOptions, isLoopbackOrWildcardUrl);
     return removeEtcdFlagsFix(

@@ -5,10 +5,10 @@ import {
   timingLimits,
 } from '../../support/etcd-timing.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnEtcd } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnEtcd({
-  id: 'etcd/election-max',
+export const rule = defineRule({
+  ...electionTimeoutTooLong,
   severity: 'error',
   thresholds: { most: timingLimits.electionTimeout },
   title: 'Election timeout above 50 seconds',
@@ -20,7 +20,6 @@ export const rule = ruleOnEtcd({
     'Set the election timeout to ten times the round-trip time between the members, up to a maximum of 50000 ms.',
   field: 'electionTimeout',
   references: [references.etcdTuning, 'Measured: etcd refuses to start'],
-  wrong: electionTimeoutTooLong,
   // No fix if the heartbeat needs a longer timeout. etcd would then refuse to start for another
   // reason.
   fix: ({ heartbeatInterval }) =>

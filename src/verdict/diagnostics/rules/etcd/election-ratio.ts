@@ -1,10 +1,10 @@
 import { electionTimeoutTooShort } from '../../../conditions/etcd.ts';
 import { electionTimeoutFix, longestRoundTrip, timingLimits } from '../../support/etcd-timing.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnEtcd } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnEtcd({
-  id: 'etcd/election-ratio',
+export const rule = defineRule({
+  ...electionTimeoutTooShort,
   severity: 'error',
   thresholds: { heartbeats: timingLimits.heartbeats },
   title: 'Election timeout below five heartbeats',
@@ -16,7 +16,6 @@ export const rule = ruleOnEtcd({
   remedy: 'Set the election timeout to ten heartbeat intervals.',
   field: 'electionTimeout',
   references: [references.etcdTuning, 'Measured: etcd refuses to start'],
-  wrong: electionTimeoutTooShort,
   fix: (cluster, { index }) =>
     cluster.heartbeatInterval > 0 && electionTimeoutFix(cluster, longestRoundTrip(index, cluster)),
 });

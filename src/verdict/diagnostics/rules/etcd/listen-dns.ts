@@ -1,10 +1,10 @@
 import { listensOnDnsName, listenUrlsWithDnsName } from '../../../conditions/etcd.ts';
 import { removeEtcdFlagsFix } from '../../support/etcd-options.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnEtcd } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnEtcd({
-  id: 'etcd/listen-dns',
+export const rule = defineRule({
+  ...listensOnDnsName,
   severity: 'error',
   title: 'etcd cannot listen on a host name',
   says: {
@@ -17,7 +17,6 @@ export const rule = ruleOnEtcd({
     references.etcdOptions,
     'Measured: "expected IP in URL for binding" for a name and for an empty host; localhost starts',
   ],
-  wrong: listensOnDnsName,
   fix: (cluster) => {
     const wrong = listenUrlsWithDnsName(cluster);
     return removeEtcdFlagsFix(

@@ -2,15 +2,15 @@ import { plannedEtcdRelease, usesRemovedEtcdFlag } from '../../../conditions/etc
 import { migrateEtcdFlags } from '../../../../design/model/releases/etcd-flags.ts';
 import { releaseText } from '../../../../design/model/releases/release.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnEtcd } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
 /**
  * Reports flags that the planned etcd version has removed. An error for stacked etcd, which exits
  * on an unknown flag. A warning for external etcd, which gets environment variables and ignores
  * unknown ones.
  */
-export const rule = ruleOnEtcd({
-  id: 'etcd/removed-flag',
+export const rule = defineRule({
+  ...usesRemovedEtcdFlag,
   severity: 'error',
   title: 'Removed etcd flag',
   says: {
@@ -29,7 +29,6 @@ export const rule = ruleOnEtcd({
     'Measured: etcd exits on an unknown flag and warns "unrecognized environment variable" of a variable',
   ],
   needs: { release: plannedEtcdRelease },
-  wrong: usesRemovedEtcdFlag,
   fix: ({ id, options }, { release }) => ({
     suggestion: 'Update the flags for etcd {version}',
     data: { version: releaseText(release) },

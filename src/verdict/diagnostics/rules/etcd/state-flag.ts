@@ -1,10 +1,10 @@
 import { stateOption, wrongInitialClusterState } from '../../../conditions/etcd.ts';
 import { removeEtcdFlagsFix } from '../../support/etcd-options.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnEtcd } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnEtcd({
-  id: 'etcd/state-flag',
+export const rule = defineRule({
+  ...wrongInitialClusterState,
   severity: 'error',
   title: 'Wrong initial-cluster-state',
   says: {
@@ -21,6 +21,5 @@ export const rule = ruleOnEtcd({
     references.etcdReconfiguration,
     'Measured: "could not retrieve cluster information from the given URLs" when a first member is told existing',
   ],
-  wrong: wrongInitialClusterState,
   fix: (cluster) => removeEtcdFlagsFix(cluster, [stateOption]),
 });

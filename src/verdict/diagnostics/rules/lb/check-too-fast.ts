@@ -4,7 +4,7 @@ import {
   loadBalancerSettings,
 } from '../../../../design/model/load-balancing/load-balancer-settings.ts';
 import { ruleOnFailoverVip } from '../../support/rule-on.ts';
-import type { ConfiguredVip } from '../../support/vrrp.ts';
+import type { ConfiguredVip } from '../../../conditions/scopes.ts';
 
 const MOST_FAILURES = 1_000;
 

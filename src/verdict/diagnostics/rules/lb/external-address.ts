@@ -1,9 +1,9 @@
 import { lacksSiteFailover } from '../../../conditions/external-balancers.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnExternalBalancer } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnExternalBalancer({
-  id: 'lb/external-address',
+export const rule = defineRule({
+  ...lacksSiteFailover,
   severity: 'warning',
   asksFront: ['stays'],
   title: 'Load balancer address bound to one site',
@@ -20,6 +20,5 @@ export const rule = ruleOnExternalBalancer({
     'Ask the network team to set up failover between the sites, then set “Failover between sites” on the load balancer. If that is not possible, use a DNS name.',
   remedies: { address: 'Enter the load balancer’s DNS name as its address.' },
   references: [references.kubeadmHa],
-  wrong: lacksSiteFailover,
   fix: null,
 });

@@ -1,7 +1,7 @@
 import { fileLimitTooLow, neededOpenFiles } from '../../../conditions/load-balancers.ts';
 import { loadBalancerSettings } from '../../../../design/model/load-balancing/load-balancer-settings.ts';
 import { requiredFileLimit } from '../../support/connections.ts';
-import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
 const thresholds = {
   perConnection: {
@@ -14,8 +14,8 @@ const thresholds = {
   },
 } as const;
 
-export const rule = ruleOnLoadBalancer({
-  id: 'lb/fd-limit',
+export const rule = defineRule({
+  ...fileLimitTooLow,
   severity: 'error',
   thresholds,
   title: 'Open file limit too low',
@@ -31,7 +31,6 @@ export const rule = ruleOnLoadBalancer({
   references: [
     'Measured: HAProxy 2.6 with maxconn 20000 and a hard limit of 20000: "Cannot raise FD limit to 40034"',
   ],
-  wrong: fileLimitTooLow,
   fix: (loadBalancer) => {
     const { maxConnections } = loadBalancerSettings(loadBalancer);
     const fileLimit = requiredFileLimit(loadBalancer, maxConnections);

@@ -1,12 +1,12 @@
 import { importedFaults } from '../../../conditions/imported-faults.ts';
 import { faultTexts } from '../../../../design/model/provenance/faults.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnFaults } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 import { endpointTargetOf } from '../../../../design/graph/endpoint-target.ts';
 import { canonicalIp } from '../../../../design/model/network/ip.ts';
 
-export const rule = ruleOnFaults({
-  id: 'lb/imported-fault',
+export const rule = defineRule({
+  ...importedFaults,
   severity: 'error',
   title: 'Problems in imported files',
   says: faultTexts,
@@ -33,7 +33,6 @@ export const rule = ruleOnFaults({
     'k0s documentation, "Control plane load balancing"',
     'kube-vip issues 454 and 745, kubekey issue 1702: IPVS of kube-vip and kube-proxy',
   ],
-  wrong: importedFaults,
   fix: ({ faults }, _, { messageId }) => {
     const others = faults.filter(({ kind }) => kind !== messageId);
     return {

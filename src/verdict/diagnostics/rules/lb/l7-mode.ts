@@ -1,9 +1,9 @@
 import { terminatesTls } from '../../../conditions/load-balancers.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnLoadBalancer({
-  id: 'lb/l7-mode',
+export const rule = defineRule({
+  ...terminatesTls,
   severity: 'error',
   title: 'Load balancer terminates TLS',
   says: {
@@ -13,6 +13,5 @@ export const rule = ruleOnLoadBalancer({
   remedy: 'Use TCP mode.',
   field: 'mode',
   references: [references.kubeadmConsiderations, 'Measured: haproxy -c (2.6) accepts “mode http”'],
-  wrong: terminatesTls,
   fix: { safe: 'Use TCP mode', patch: { mode: 'tcp' } },
 });

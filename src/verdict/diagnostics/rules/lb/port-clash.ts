@@ -2,13 +2,13 @@ import { portTaken } from '../../../conditions/load-balancers.ts';
 import { hostOf, loadBalancerGroups } from '../../../../design/graph/topology-index.ts';
 import { conflictingListener } from '../../../../design/graph/listeners.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
 /** Ports that kubeadm's guide and kubespray use for a load balancer on a master. */
 const proposedPorts = [8443, 9443, 16443] as const;
 
-export const rule = ruleOnLoadBalancer({
-  id: 'lb/port-clash',
+export const rule = defineRule({
+  ...portTaken,
   severity: 'error',
   title: 'Port conflict on a host',
   says: {
@@ -26,7 +26,6 @@ export const rule = ruleOnLoadBalancer({
     'Measured: HAProxy 2.6 fails at start, not at -c',
   ],
   needs: { host: hostOf },
-  wrong: portTaken,
   // Clients use one port for a VIP, whichever host holds it, so the whole group gets the new port.
   fix: (loadBalancer, { index }) => {
     const { members } =

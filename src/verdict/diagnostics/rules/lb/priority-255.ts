@@ -2,7 +2,7 @@ import { invalidPriority, priorityLimits } from '../../../conditions/vips.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import type { LoadBalancer } from '../../../../design/model/topology.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
 const thresholds = {
   owner: {
@@ -16,8 +16,8 @@ const thresholds = {
  * Reports a VRRP priority outside 1 to 254. Skips load balancers without a VIP, which run no
  * keepalived.
  */
-export const rule = ruleOnLoadBalancer({
-  id: 'lb/priority-255',
+export const rule = defineRule({
+  ...invalidPriority,
   severity: 'error',
   thresholds,
   title: 'Invalid VRRP priority',
@@ -31,7 +31,6 @@ export const rule = ruleOnLoadBalancer({
   remedy: 'Use priorities from 1 to 250.',
   field: 'priority',
   references: [references.vrrp, references.keepalivedConf],
-  wrong: invalidPriority,
   fix: (loadBalancer, { index }) => {
     const priority = nearestFreePriority(index, loadBalancer);
     return (

@@ -1,11 +1,11 @@
 import { rejectedReadyzChecks } from '../../../conditions/rejected-readyz-checks.ts';
 import { withoutOption } from '../../support/cluster-options.ts';
-import { ruleOnDesign } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
 const OPTION = 'anonymous-auth';
 
-export const rule = ruleOnDesign({
-  id: 'lb/readyz-anonymous',
+export const rule = defineRule({
+  ...rejectedReadyzChecks,
   severity: 'error',
   title: 'API server rejects health checks',
   says: {
@@ -27,7 +27,6 @@ export const rule = ruleOnDesign({
     'Measured with kube-apiserver 1.34: /livez, /readyz and cluster-info answer 401',
     'rancher/rke2 issue 7374: https://github.com/rancher/rke2/issues/7374',
   ],
-  wrong: rejectedReadyzChecks,
   fix: (index, _, { messageId, targets: [{ id }] }) =>
     messageId === 'probes'
       ? {

@@ -1,9 +1,9 @@
 import { scriptUserMissing } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnVip } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnVip({
-  id: 'lb/script-user',
+export const rule = defineRule({
+  ...scriptUserMissing,
   severity: 'error',
   title: 'VIP health check user may not exist',
   says: {
@@ -17,7 +17,6 @@ export const rule = ruleOnVip({
     references.keepalivedConf,
     'Measured: keepalived 2.2.7 without the user: status 5 of -t, and the daemon runs without the script',
   ],
-  wrong: scriptUserMissing,
   fix: {
     safe: 'Run the check as root',
     patch: { checkUser: 'root' },

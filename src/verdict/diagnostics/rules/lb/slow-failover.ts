@@ -6,7 +6,7 @@ import {
   takeoverTimeAfterSilence,
 } from '../../../../design/model/load-balancing/vrrp-takeover-times.ts';
 import { ruleOnFailoverVip } from '../../support/rule-on.ts';
-import type { ConfiguredVip } from '../../support/vrrp.ts';
+import type { ConfiguredVip } from '../../../conditions/scopes.ts';
 
 const thresholds = {
   gap: {

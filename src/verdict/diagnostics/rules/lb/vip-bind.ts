@@ -1,8 +1,8 @@
 import { lacksNonlocalBind } from '../../../conditions/load-balancers.ts';
-import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnLoadBalancer({
-  id: 'lb/vip-bind',
+export const rule = defineRule({
+  ...lacksNonlocalBind,
   severity: 'error',
   title: 'Standby cannot bind to the VIP',
   says: {
@@ -14,7 +14,6 @@ export const rule = ruleOnLoadBalancer({
   references: [
     'Measured: HAProxy 2.6 fails at start ("Cannot assign requested address"), not at -c; NGINX 1.22 at -t',
   ],
-  wrong: lacksNonlocalBind,
   fix: {
     safe: 'Allow binding to a VIP held by another host',
     patch: { nonlocalBind: true },

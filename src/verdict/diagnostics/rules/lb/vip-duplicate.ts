@@ -1,5 +1,5 @@
 import { references } from '../../support/references.ts';
-import { ruleOnVirtualIp } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 import { unusedVipAddressFix } from '../../support/virtual-ips.ts';
 import { duplicateVipAddress } from '../../../conditions/vips.ts';
 
@@ -7,8 +7,8 @@ import { duplicateVipAddress } from '../../../conditions/vips.ts';
  * Reports each VIP that has the same address as an earlier one, so that one change fixes each
  * problem.
  */
-export const rule = ruleOnVirtualIp({
-  id: 'lb/vip-duplicate',
+export const rule = defineRule({
+  ...duplicateVipAddress,
   severity: 'error',
   title: 'Duplicate VIP',
   says: {
@@ -18,6 +18,5 @@ export const rule = ruleOnVirtualIp({
   remedy: 'Give each group its own VIP, or merge the groups.',
   field: 'address',
   references: [references.keepalivedConf, references.vrrp],
-  wrong: duplicateVipAddress,
   fix: unusedVipAddressFix,
 });

@@ -1,10 +1,10 @@
 import { vipUsesHostAddress } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnVirtualIp } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 import { vipAddressForRule, unusedVipAddressFix } from '../../support/virtual-ips.ts';
 
-export const rule = ruleOnVirtualIp({
-  id: 'lb/vip-is-host-ip',
+export const rule = defineRule({
+  ...vipUsesHostAddress,
   severity: 'error',
   title: 'VIP is already a host’s address',
   says: {
@@ -16,6 +16,5 @@ export const rule = ruleOnVirtualIp({
   brief: { en: '{first} and {host} have the same address' },
   references: [references.kubeadmConsiderations, references.keepalivedConf],
   needs: { address: vipAddressForRule },
-  wrong: vipUsesHostAddress,
   fix: unusedVipAddressFix,
 });

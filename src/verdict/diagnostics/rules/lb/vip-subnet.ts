@@ -1,7 +1,7 @@
 import { vlanSplitOf } from '../../../../design/graph/vip-vlans.ts';
 import { vipOutsideSubnet } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnVirtualIp } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 import { unusedVipAddressFix } from '../../support/virtual-ips.ts';
 
 /**
@@ -9,8 +9,8 @@ import { unusedVipAddressFix } from '../../support/virtual-ips.ts';
  * prefix length within one zone, otherwise /24 or /64. Skips members of the other IP family, which
  * network/family-mismatch reports.
  */
-export const rule = ruleOnVirtualIp({
-  id: 'lb/vip-subnet',
+export const rule = defineRule({
+  ...vipOutsideSubnet,
   asksFront: ['apart', 'vlans'],
   severity: 'error',
   title: 'VIP outside its hosts’ subnet',
@@ -34,7 +34,6 @@ export const rule = ruleOnVirtualIp({
   },
   field: 'address',
   references: [references.kubeadmConsiderations, references.vrrp],
-  wrong: vipOutsideSubnet,
   // Another address does not join two VLANs.
   fix: (vip, context) =>
     vlanSplitOf(context.index, vip) ? undefined : unusedVipAddressFix(vip, context),

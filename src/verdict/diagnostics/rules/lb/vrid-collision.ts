@@ -1,15 +1,15 @@
 import { sharedRouterId } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
 import { unusedRouterIdFix } from '../../support/router-ids.ts';
-import { ruleOnVip } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
 /**
  * Reports two VIPs with the same virtual router ID on one segment and in one IP family. Only a
  * warning if both use unicast and share no member, because they then never see each other's
  * advertisements.
  */
-export const rule = ruleOnVip({
-  id: 'lb/vrid-collision',
+export const rule = defineRule({
+  ...sharedRouterId,
   severity: 'error',
   yieldsTo: ['lb/vrid-range'],
   title: 'Duplicate virtual router ID',
@@ -23,6 +23,5 @@ export const rule = ruleOnVip({
   remedy: 'Give every VRRP group on a segment its own ID.',
   field: 'virtualRouterId',
   references: [references.keepalivedConf, references.vrrp],
-  wrong: sharedRouterId,
   fix: unusedRouterIdFix,
 });

@@ -1,10 +1,10 @@
 import { invalidRouterId } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
 import { unusedRouterIdFix, routerIdRange } from '../../support/router-ids.ts';
-import { ruleOnVip } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnVip({
-  id: 'lb/vrid-range',
+export const rule = defineRule({
+  ...invalidRouterId,
   severity: 'error',
   thresholds: routerIdRange,
   title: 'Virtual router ID out of range',
@@ -16,6 +16,5 @@ export const rule = ruleOnVip({
   remedy: 'Choose an ID from 1 to 255 that no other VRRP group in the network uses.',
   field: 'virtualRouterId',
   references: [references.vrrp, 'Measured: keepalived 2.2.7 rejects ID 300'],
-  wrong: invalidRouterId,
   fix: unusedRouterIdFix,
 });

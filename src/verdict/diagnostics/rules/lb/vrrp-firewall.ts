@@ -1,10 +1,10 @@
 import { vrrpBlocked } from '../../../conditions/vips.ts';
 import { allowInFirewallFix } from '../../support/firewalls.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnDesign } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnDesign({
-  id: 'lb/vrrp-firewall',
+export const rule = defineRule({
+  ...vrrpBlocked,
   severity: 'error',
   title: 'Firewall between VRRP peers',
   says: {
@@ -17,6 +17,5 @@ export const rule = ruleOnDesign({
     references.vrrp,
     'Measured: while VRRP was blocked between two hosts, both held the VIP. Afterwards, one did.',
   ],
-  wrong: vrrpBlocked,
   fix: (index, _, { targets: [target] }) => allowInFirewallFix(index, target.id, ['vrrp']),
 });

@@ -1,8 +1,8 @@
 import { cloudThatBlocksVip, vipInPublicCloud } from '../../../conditions/vips.ts';
-import { ruleOnVirtualIp } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnVirtualIp({
-  id: 'lb/vrrp-public-cloud',
+export const rule = defineRule({
+  ...vipInPublicCloud,
   asksFront: ['keepalived', 'kubeVip', 'answered'],
   severity: 'error',
   title: 'VIP in a public cloud',
@@ -27,7 +27,6 @@ export const rule = ruleOnVirtualIp({
     'Alibaba Cloud and Tencent Cloud, HAVIP (high-availability virtual IP)',
   ],
   needs: { cloud: cloudThatBlocksVip },
-  wrong: vipInPublicCloud,
   fix: (endpoint, { cloud: provider }) => ({
     suggestion: 'Replace it with the cloud’s load balancer',
     edit: (draft) => {

@@ -1,13 +1,13 @@
 import { vrrpStrictConflict } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnVip } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
 /**
  * Reports `vrrp_strict`, unless the VIP uses IPv4, multicast and VRRP 3. That works, because the
  * bundle adds `accept`.
  */
-export const rule = ruleOnVip({
-  id: 'lb/vrrp-strict',
+export const rule = defineRule({
+  ...vrrpStrictConflict,
   severity: 'error',
   title: 'vrrp_strict conflicts with other settings',
   says: {
@@ -24,6 +24,5 @@ export const rule = ruleOnVip({
     'Measured: keepalived 2.2.7, strict mode without accept adds packet filter rules that drop what goes to the VIP',
     'Measured: keepalived 2.2.7 -t, "the first IPv6 VIP address must be link local"',
   ],
-  wrong: vrrpStrictConflict,
   fix: { safe: 'Turn strict mode off', patch: { strict: false } },
 });

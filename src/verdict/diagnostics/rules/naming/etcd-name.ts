@@ -2,14 +2,14 @@ import { duplicateMemberName } from '../../../conditions/etcd.ts';
 import { hostnameSlug } from '../../../../format/slug.ts';
 import { proposedHostName } from '../../support/host-names.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnEtcd } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
 /**
  * Reports each member or learner with the same name as an earlier one. For stacked etcd it is only
  * a note, because kubeadm names members after their nodes.
  */
-export const rule = ruleOnEtcd({
-  id: 'naming/etcd-name',
+export const rule = defineRule({
+  ...duplicateMemberName,
   severity: 'error',
   title: 'Duplicate etcd member name',
   says: {
@@ -22,7 +22,6 @@ export const rule = ruleOnEtcd({
   folds: 'installation',
   field: 'name',
   references: [references.etcdClustering],
-  wrong: duplicateMemberName,
   fix: (_, { index }, { targets: [target] }) => {
     const host = index.components.get(target.id)?.host ?? '';
     const name = proposedHostName(index, host);

@@ -1,13 +1,13 @@
 import { nameOfServer, duplicateBackendName } from '../../../conditions/load-balancers.ts';
 import { identifierSlug, uniqueNames } from '../../../../format/slug.ts';
-import { ruleOnDesign } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
 /**
  * Reports each master with the same backend server name as an earlier one, once for all load
  * balancers.
  */
-export const rule = ruleOnDesign({
-  id: 'naming/haproxy-server',
+export const rule = defineRule({
+  ...duplicateBackendName,
   severity: 'error',
   title: 'Duplicate backend server name',
   says: {
@@ -21,7 +21,6 @@ export const rule = ruleOnDesign({
     'HAProxy configuration manual, section 5 (server): https://docs.haproxy.org/2.6/configuration.html',
     'Measured: HAProxy 2.6 ends with a fatal error',
   ],
-  wrong: duplicateBackendName,
   fix: ({ controlPlanes }, _, { targets: [target] }) => {
     const names = uniqueNames(
       controlPlanes.map(({ name }) => name),

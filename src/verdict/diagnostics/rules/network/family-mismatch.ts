@@ -5,11 +5,11 @@ import { parseCidr } from '../../../../design/model/network/ip.ts';
 import { ipFamilyMismatch, ipFamiliesOfAllMasters } from '../../../conditions/families.ts';
 import type { RuleFix } from '../../rule.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnDesign } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 import { unusedVipAddressFix } from '../../support/virtual-ips.ts';
 
-export const rule = ruleOnDesign({
-  id: 'network/family-mismatch',
+export const rule = defineRule({
+  ...ipFamilyMismatch,
   severity: 'error',
   title: 'IPv4 and IPv6 do not match',
   says: {
@@ -38,7 +38,6 @@ export const rule = ruleOnDesign({
       : undefined;
   },
   references: [references.dualStack],
-  wrong: ipFamilyMismatch,
   fix: (index, context, { messageId, targets: [target] }) => {
     if (messageId === 'networks' || messageId === 'masters') return matchMasterFamiliesFix(index);
     const vip = virtualIps(index).find(({ id }) => id === target.id);

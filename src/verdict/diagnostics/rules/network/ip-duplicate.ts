@@ -1,13 +1,13 @@
 import { duplicateAddress } from '../../../conditions/masters.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnDesign } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
 /**
  * Reports each host with the same address as an earlier one. No fix, because either host may be
  * right.
  */
-export const rule = ruleOnDesign({
-  id: 'network/ip-duplicate',
+export const rule = defineRule({
+  ...duplicateAddress,
   severity: 'error',
   title: 'Duplicate IP address',
   says: {
@@ -21,6 +21,5 @@ export const rule = ruleOnDesign({
   field: 'addresses',
   brief: { en: '{first} and {host} have the same address' },
   references: ['RFC 5227, IPv4 Address Conflict Detection', references.kubeadmCreate],
-  wrong: duplicateAddress,
   fix: null,
 });

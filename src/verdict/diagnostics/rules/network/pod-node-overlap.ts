@@ -1,9 +1,9 @@
 import { hostsInPodNetwork } from '../../../conditions/overlaps.ts';
 import { replaceNetworkFix } from '../../support/overlaps.ts';
-import { ruleOnDesign } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
-export const rule = ruleOnDesign({
-  id: 'network/pod-node-overlap',
+export const rule = defineRule({
+  ...hostsInPodNetwork,
   severity: 'error',
   title: 'Pod and host networks overlap',
   says: {
@@ -21,6 +21,5 @@ export const rule = ruleOnDesign({
   references: [
     'Kubernetes, Cluster Networking: https://kubernetes.io/docs/concepts/cluster-administration/networking/',
   ],
-  wrong: hostsInPodNetwork,
   fix: (index, _, { data }) => replaceNetworkFix(index, 'pod', String(data['cidr'])),
 });

@@ -7,14 +7,14 @@ import {
 import { ipFamily, parseCidr } from '../../../../design/model/network/ip.ts';
 import { hostsOf } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnDesign } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 
 /**
  * Compares the first service subnet with each master's first address, which kube-apiserver
  * advertises.
  */
-export const rule = ruleOnDesign({
-  id: 'network/service-order',
+export const rule = defineRule({
+  ...serviceFamilyMismatch,
   severity: 'error',
   title: 'First service network has the wrong IP family',
   says: {
@@ -28,7 +28,6 @@ export const rule = ruleOnDesign({
     references.dualStack,
     'kubernetes/kubernetes, cmd/kube-apiserver/app/options/validation.go: "service IP family … must match public address family"',
   ],
-  wrong: serviceFamilyMismatch,
   fix: (index) => {
     const { serviceSubnets } = index.topology.cluster;
     const masters = hostsOf(index, index.controlPlanes);

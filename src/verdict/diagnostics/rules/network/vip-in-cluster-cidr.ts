@@ -1,6 +1,6 @@
 import { vipInClusterNetwork } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
-import { ruleOnVirtualIp } from '../../support/rule-on.ts';
+import { defineRule } from '../../support/rule-on.ts';
 import { vipAddressForRule, unusedVipAddressFix } from '../../support/virtual-ips.ts';
 
 /**
@@ -8,8 +8,8 @@ import { vipAddressForRule, unusedVipAddressFix } from '../../support/virtual-ip
  * with it, another VIP does not help, and network/pod-node-overlap or network/service-node-overlap
  * reports it.
  */
-export const rule = ruleOnVirtualIp({
-  id: 'network/vip-in-cluster-cidr',
+export const rule = defineRule({
+  ...vipInClusterNetwork,
   severity: 'error',
   title: 'VIP inside a cluster network',
   says: {
@@ -25,6 +25,5 @@ export const rule = ruleOnVirtualIp({
     references.kubeadmConsiderations,
   ],
   needs: { address: vipAddressForRule },
-  wrong: vipInClusterNetwork,
   fix: unusedVipAddressFix,
 });
