@@ -1,7 +1,7 @@
-import type { Command } from '../design/commands/command.ts';
+import type { LabelledEdit } from '../design/commands/command.ts';
 import { DesignDraft } from '../design/commands/draft.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
-import { localizedTexts, message, type Message } from '../design/model/message.ts';
+import { localizedTexts, message } from '../design/model/message.ts';
 import { goalMissedRule } from '../design/model/requirements/waivers.ts';
 import {
   acceptableLosses,
@@ -23,11 +23,11 @@ const texts = localizedTexts({
   accept: 'Accept the risk of losing {who}',
 });
 
-/** The edit that accepts the fatal losses of a design. Plain data, so that a Web Worker can send it. */
-export interface LossAcceptance extends LossesToAccept {
-  readonly label: Message;
-  /** The edit with an English reason. `acceptLossesCommand` takes another one. */
-  readonly commands: readonly Command[];
+/**
+ * The edit that accepts the fatal losses of a design. Plain data, so that a Web Worker can send it.
+ * Its commands have an English reason, and `acceptLossesCommand` takes another one.
+ */
+export interface LossAcceptance extends LossesToAccept, LabelledEdit {
   /** The verdict after the edit. */
   readonly verdict: SaidVerdict;
 }

@@ -1,5 +1,5 @@
 import { ipFamily } from '../design/model/network/ip.ts';
-import type { Command } from '../design/commands/command.ts';
+import type { LabelledEdit } from '../design/commands/command.ts';
 import { DesignDraft } from '../design/commands/draft.ts';
 import type { FrontKind } from '../design/commands/layers/front.ts';
 import { sameValue } from '../design/model/utils/same-value.ts';
@@ -50,12 +50,9 @@ const texts = localizedTexts({
  * A set of edits that brings a design closer to the failure tolerance it needs. Plain data, so that
  * a Web Worker can send it.
  */
-export interface Repair {
-  readonly label: Message;
+export interface Repair extends LabelledEdit {
   /** The label of each step, such as “Expand to 3 masters”. */
   readonly moves: readonly Message[];
-  /** The commands of all steps. The editor applies them as one undo step. */
-  readonly commands: readonly Command[];
   /** Clauses without full stops: “Adds lb02”, “Keeps 10.21.0.5”. */
   readonly cost: readonly Message[];
   /** The verdict of the repaired design. */
@@ -71,7 +68,7 @@ export interface Repair {
 interface Path {
   readonly index: TopologyIndex;
   readonly steps: readonly (RepairMove &
-    Pick<Repair, 'label' | 'commands'> &
+    LabelledEdit &
     Readonly<Record<'before' | 'after', TopologyIndex>>)[];
   /** Set on the result of `repairWithinAcceptance`. */
   readonly isWithinAcceptance?: true;

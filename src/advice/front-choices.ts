@@ -1,5 +1,5 @@
 import { hasTerraform } from '../design/model/network/providers.ts';
-import type { Command } from '../design/commands/command.ts';
+import type { LabelledEdit } from '../design/commands/command.ts';
 import { DesignDraft } from '../design/commands/draft.ts';
 import { balancingKindOf } from '../design/commands/layers/front-names.ts';
 import {
@@ -62,14 +62,10 @@ const texts = localizedTexts({
 
 /**
  * One option for “How do clients reach the API?”, with its edit, verdict and side effects. The
- * texts have no final full stop.
+ * texts have no final full stop. `commands` is empty if the design already uses this option.
  */
-export interface FrontChoice {
+export interface FrontChoice extends LabelledEdit {
   readonly front: FrontKind;
-  /** The name of the edit. */
-  readonly label: Message;
-  /** The edit that applies this option. Empty if the design already uses it. */
-  readonly commands: readonly Command[];
   readonly verdict: SaidVerdict;
   readonly mark: FrontMark;
   /** The note that some requests fail, if the verdict's sentence names an open question instead. */

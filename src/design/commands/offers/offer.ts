@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../../graph/topology-index.ts';
 import type { Message } from '../../model/message.ts';
-import type { Command } from '../command.ts';
+import type { LabelledEdit } from '../command.ts';
 import { DesignDraft } from '../draft.ts';
 import type { LayerChangeId } from './layer-change-ids.ts';
 import { addsRuledOutVip } from '../../graph/vip-obstacle.ts';
@@ -43,8 +43,7 @@ export type OfferFamily = (index: TopologyIndex) => Iterable<Offer>;
 export const mostTouched = 40;
 
 /** An offer that was tried successfully, with the commands that apply it. */
-export interface PossibleOffer extends Offer {
-  readonly commands: readonly Command[];
+export interface PossibleOffer extends Offer, LabelledEdit {
   /** The design after the commands. */
   readonly after: TopologyIndex;
   /**

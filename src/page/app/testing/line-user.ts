@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { Command } from '../../../design/commands/command.ts';
+import type { Command, LabelledEdit } from '../../../design/commands/command.ts';
 import { commandLabel } from '../../../design/commands/labels/describe-command.ts';
 import { nextSketchStep } from '../../../design/commands/layers/sketch-steps.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
@@ -17,7 +17,6 @@ import { createSessionStore, type PaletteItem } from '../../store/session-store.
 import { isUnfinished } from '../../../design/graph/sketch.ts';
 import { loadBalancingChoices } from '../../../advice/front-choices.ts';
 import { recommendedLoadBalancing } from '../../../advice/recommended-load-balancing.ts';
-import type { Fix } from '../../../verdict/diagnostics/diagnostic.ts';
 
 /** A palette entry, and which of the design's hosts and locations it is dropped on. */
 export interface PaletteDrop {
@@ -107,7 +106,7 @@ export class LineUser {
   }
 
   /** Applies the edit of a button. */
-  click({ label, commands }: Pick<Fix, 'label' | 'commands'>): void {
+  click({ label, commands }: LabelledEdit): void {
     const { topology } = this.index;
     if (!this.edit({ type: 'batch', label, commands }, 'click'))
       this.fail('The button does nothing');
@@ -115,7 +114,7 @@ export class LineUser {
   }
 
   /** The edits among which the user can choose now, the usual one first. */
-  get edits(): readonly Pick<Fix, 'label' | 'commands'>[] {
+  get edits(): readonly LabelledEdit[] {
     const { buttons } = this;
     if (buttons.are === 'front') {
       const usual = recommendedLoadBalancing(this.index);
