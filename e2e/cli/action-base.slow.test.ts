@@ -78,7 +78,7 @@ describe('quorate check --base', () => {
     write(prod, 'prod');
     expect(await states('origin')).toEqual({ prod: 'changed', lab: 'unchanged' });
     expect((await check(prod, '--format', 'markdown')).out).toMatch(
-      /\| Better \|[^]*## What improved\n[^]*- zone-a is lost: Stops → API stays up/,
+      /\| Better \|[^]*## What improved\n[^]*- zone-a is lost: API goes down → API stays up/,
     );
   });
 

@@ -84,10 +84,10 @@ it('“master-2 is lost. Replace it”', async () => {
   const hosts = [{ name: 'master-4', roles, zone: 'zone-b', address: '10.0.0.24' }];
   expect(
     await design('whole.json', { from: 'running.json', hosts, remove: ['master-2'] }),
-  ).toContain('master-4 – New: master, etcd member\n  master-2 – Removed: master, etcd member');
+  ).toContain('master-4 – Added: master, etcd member\n  master-2 – Removed: master, etcd member');
   expect(
     await call('plan', { from: 'running.json', to: 'whole.json', lost: ['master-2'] }),
-  ).toMatch(/Remove the leftovers of master-2[^]*Add master master-4/);
+  ).toMatch(/Remove the lost host master-2[^]*Add master master-4/);
 });
 
 it('“We have a pair of F5”', async () => {
@@ -169,7 +169,7 @@ it('“Drop the load balancers, and use a proxy on each node”', async () => {
     from,
     do: ['endpoint kind=node-proxy address=api.corp.example'],
   });
-  expect(answer).toContain('Now: Survives the loss of any one host or zone for the nodes');
+  expect(answer).toContain('Now: Survives the loss of any one host or zone (nodes fail over');
   for (const name of ['lb-1', 'lb-2', 'api-vip']) expect(answer).toContain(`${name} – Removed`);
 });
 
@@ -186,7 +186,7 @@ it('“zone-c is rented, 40 ms from zone-a, and its firewall allows only 6443”
     },
   });
   expect(answer).toContain('The firewall for “zone-c” blocks');
-  expect(answer).toContain('note “Rented until May” on zone-c – New');
+  expect(answer).toContain('note “Rented until May” on zone-c – Added');
   expect(stored(file).network.roundTripTimes.map((each) => each.milliseconds)).toEqual([40]);
 });
 
@@ -200,7 +200,7 @@ it('“Use our network and our registry, and draw a dark slide in which zone-a i
   await call('export', { file, to: 'slide.svg', options: { theme: 'dark', fail: 'zone-a' } });
   expect(
     ['plain.svg', 'slide.svg'].map((name) =>
-      /moves from lb-1 to lb-2|zone-a (?:is|fails)/.test(read(name)),
+      /fails over from lb-1 to lb-2|zone-a (?:is|fails)/.test(read(name)),
     ),
   ).toEqual([false, true]);
 });
@@ -218,7 +218,7 @@ it('“Run HAProxy on the masters”', async () => {
   const hosts = three.map((n) => ({ name: `master-${n}`, roles: [...roles, 'load-balancer'] }));
   const answer = await design('haproxy.json', { from, hosts, remove: ['lb-1', 'lb-2'] });
   expect(answer).toMatch(survives);
-  expect(answer).toContain('lb-3 on master-1 – New: load balancer');
+  expect(answer).toContain('lb-3 on master-1 – Added: load balancer');
 });
 
 it('“What does AWS need in front of the masters?”', async () => {

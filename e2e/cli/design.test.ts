@@ -103,7 +103,7 @@ it.each([
   [['--survive', '0hosts'], '--survive 0hosts'],
   [['--zones', '0'], 'use 1 to 7 zones'],
   [['--zones', '99999999999'], 'use 1 to 7 zones'],
-  [['--zones', 'a,a'], 'a is there twice'],
+  [['--zones', 'a,a'], 'a is listed twice'],
   [['--zones', 'a,,b'], 'use a number, or zone names'],
   [['--max-hosts', '-1'], '--max-hosts'],
   [['--max-hosts', '2.5'], 'use a number from 1 to 15'],

@@ -75,7 +75,7 @@ it('the README shows what check prints after a master has moved', async () => {
   const { status, out } = await quorate(['check', 'readme.topology.yaml']);
   expect(status).toBe(1);
   expect(blocksOf('../README', 'text')).toHaveLength(1);
-  expect(notPrinted('../README', out)).toEqual([]);
+  expect(notPrinted('../README', out.replaceAll('readme.topology', 'prod.topology'))).toEqual([]);
 });
 
 it('the README shows the picture and the files of the first cluster', () => {
@@ -104,7 +104,9 @@ it('“What ‘survives’ means” accepts a loss, and answers a question', asy
 
 it('“Draw and repair a cluster” repairs a pasted list', () => {
   save('shop.csv', blocksOf('designer', 'csv'));
-  expect(followed('designer')).toContain('“next”: Move cp-2 to esx-3. New verdict:');
+  expect(followed('designer')).toMatch(
+    /To fix this, move cp-2 to esx-3:\n.* --apply next\n {2}New verdict:/,
+  );
 });
 
 it('“Install with kubeadm, and back up” installs five nodes, and adds a sixth', () => {
@@ -137,7 +139,7 @@ it('“Install with kubeadm, and back up” installs five nodes, and adds a sixt
 
 it('“Write the design as YAML” has a sound file, and commands that enter the same things', () => {
   save('bank.topology.yaml', blocksOf('designs', 'yaml'));
-  expect(followed('designs')).toMatch(/^0 errors, 0 warnings, \d+ notes, 1 waived/m);
+  expect(followed('designs')).toMatch(/^Check passed: 0 errors, 0 warnings, \d+ notes, 1 waived/m);
   const { endpoints, failureDomains, network, checks } = parse(
     read('f5.topology.yaml'),
   ) as Topology;

@@ -90,7 +90,9 @@ it('does eight everyday tasks in ten calls, with at most 8,000 characters of ans
   expect(reviewed).toContain('master-1 master+etcd 10.0.0.21 in zone-a');
 
   expect(await call('review', { path: running })).toMatch(/^Fails if m1 or m2 is lost/);
-  expect(await call('what_if', { file, fail: ['dc1'] })).toContain('api-vip moves from lb1 to lb2');
+  expect(await call('what_if', { file, fail: ['dc1'] })).toContain(
+    'api-vip fails over from lb1 to lb2',
+  );
 
   const one = 'one.topology.json';
   const more = ['master-2', 'master-3'];

@@ -74,7 +74,9 @@ it.each([
   'export a.json -o a.zip',
   'plan a.json a.json -o plan.zip',
 ])('"%s" answers in Chinese', async (line) => {
-  const lines = (await runCli(`${line} --language zh`)).err.trimEnd().split('\n');
+  const { err } = await runCli(`${line} --language zh`);
+  // Blank lines and commands have no language.
+  const lines = err.trimEnd().split(/\n(?:\n| +quorate .*\n)*/);
   const english = /\b(?:the|is|are|has|not|cannot|works|use|choose|no such|and|or|wrote)\b/i;
   expect(lines.filter((each) => english.test(each) || !/\p{sc=Han}/u.test(each))).toEqual([]);
 });

@@ -60,8 +60,8 @@ it.each(['new --template single-master', 'design --zones 3', 'import hosts.csv']
       ['out.yaml', 'apiVersion: '],
       ['out.json', '{'],
     ] as const) {
-      const { err } = await runCli(`${line} -o ${file} --force`);
-      expect(err).toContain(`Wrote ${file}`);
+      const { out, err } = await runCli(`${line} -o ${file} --force`);
+      expect(out + err).toMatch(new RegExp(`^(?:Wrote|Created|Imported .* into) ${file}`, 'm'));
       expect(read(file).startsWith(start)).toBe(true);
       expect(parse(read(file))).toMatchObject({ kind: 'Topology' });
     }
@@ -120,12 +120,12 @@ it.each([
   ['compare prod.zip prod.zip', 'no.csv', 'text, json, markdown, yaml, svg, png'],
   ['analyze prod.zip', 'no.sarif', 'text, json, yaml'],
   ['simulate prod.zip', 'no.csv', 'text, json, yaml'],
-  ['plan prod.zip prod.zip', 'no.html', 'text, summary, json, markdown, yaml, zip, a folder'],
+  ['plan prod.zip prod.zip', 'no.html', 'text, summary, json, markdown, yaml, zip, a directory'],
   ['new --template single-master', 'no.png', 'json, yaml'],
   ['design', 'no.md', 'json, yaml'],
   ['import hosts.csv', 'no.zip', 'json, yaml'],
   ['check prod.zip --fix', 'no.svg', 'json, yaml'],
-  ['export prod.zip --format json', 'no.yaml', 'zip, a folder'],
+  ['export prod.zip --format json', 'no.yaml', 'zip, a directory'],
   ['render prod.zip', 'no.zip', 'drawio, csv'],
 ])('"%s" refuses -o %s, and names its formats', async (line, file, formats) => {
   const { status, err } = await runCli(`${line} -o ${file}`);
@@ -149,7 +149,7 @@ it.each(['drawn.json', 'drawn.yaml'])('writes the answer of render to %s', async
 it('says first that a folder has no design file, and which names those have', async () => {
   mkdirSync('bare');
   const said =
-    'quorate: bare has no design file. A design file ends in .json, .yaml or .yml, and has Quorate’s apiVersion.\n';
+    'quorate: No design file was found in bare. A design file ends in .json, .yaml or .yml, and has Quorate’s apiVersion.\n';
   expect(await runCli('check bare')).toMatchObject({ status: 2, err: said });
   writeFileSync('bare/notes.txt', 'Nothing about hosts.');
   expect((await runCli('check bare')).err).toContain(`${said}bare: `);

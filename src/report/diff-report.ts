@@ -9,10 +9,9 @@ import {
 import type { Topology } from '../design/model/topology.ts';
 import { describeDiff, type ChangeDescription } from '../design/diff/describe-diff.ts';
 import type { DiffKind, TopologyDiff } from '../design/diff/diff-topologies.ts';
-import { heading, listBlock, groupBlock, untitledGroup, type BlockPart } from './blocks/block.ts';
-import { joinWithSpaces, withLabel, joinWithSemicolons } from './blocks/inline.ts';
+import { heading, listBlock, type BlockPart } from './blocks/block.ts';
+import { withLabel, joinWithSemicolons } from './blocks/inline.ts';
 import { printMarkdown } from './blocks/print-markdown.ts';
-import { printTerminal } from './blocks/print-terminal.ts';
 
 const texts = localizedTexts({
   title: 'From {a} to {b}',
@@ -62,60 +61,39 @@ export function diffReport(
   ];
   const report = [
     heading(1, message(texts.title, { ...names })),
-    diffSummaryLine(told, compared),
+    diffSummaryLines(compared),
     sectionsByChangeKind(told, (kind, lines) => titledList(changeNames[kind], lines)),
-    hostDifferenceSections(compared, titledList),
+    hostDifferenceLists(compared).map(([title, lines]) => titledList(title, lines)),
+    compared.limits ?? [],
   ];
   return printMarkdown(report, language);
 }
 
-/** Line prefixes, as in other diffs. */
-const signs = { added: '+', removed: '-', moved: '>', changed: '~' } as const;
-
-/** Formats the differences between two designs for the terminal. */
-export function diffText(compared: ComparedDesigns, language: Language): string {
-  const told = describeDiff(compared.diff, compared.before, compared.after);
-  const report = [
-    sectionsByChangeKind(told, (kind, lines) =>
-      groupBlock(
-        changeNames[kind],
-        listBlock(lines.map((line) => joinWithSpaces(signs[kind], line))),
-      ),
-    ),
-    hostDifferenceSections(compared, (title, lines) => groupBlock(title, listBlock(lines))),
-    diffSummaryLine(told, compared),
-  ];
-  return printTerminal(untitledGroup(report), language);
-}
-
-function hostDifferenceSections(
-  { hosts, limits = [] }: ComparedDesigns,
-  part: (title: Localized, lines: readonly Message[]) => BlockPart,
-): BlockPart {
-  const { differences = [], notCompared = [] } = hosts ?? {};
-  return [
-    differences.length > 0 && part(texts.onHosts, differences),
-    notCompared.length > 0 && part(texts.notCompared, notCompared),
-    limits,
-  ];
+/** What differs on the hosts, and what was not compared, each with its title. Omits an empty list. */
+export function hostDifferenceLists({ hosts }: ComparedDesigns) {
+  const lists = [
+    [texts.onHosts, hosts?.differences ?? []],
+    [texts.notCompared, hosts?.notCompared ?? []],
+  ] as const;
+  return lists.filter(([, lines]) => lines.length > 0);
 }
 
 /**
  * The summary of a diff. It says “No differences” only if every host was compared, and never of a
  * stale export.
  */
-function diffSummaryLine(
-  told: readonly ChangeDescription[],
-  { diff, hosts, stale }: ComparedDesigns,
-): BlockPart {
+export function diffSummaryLines(compared: ComparedDesigns): (Localized | Message)[] {
+  const { before, after, diff, hosts, stale } = compared;
+  const told = describeDiff(diff, before, after);
   const count = hosts?.differences.length ?? 0;
   const isOpen = (hosts?.notCompared.length ?? 0) > 0;
-  const onHosts = count > 0 && [message(texts.differences, { count }), isOpen && texts.open];
+  const onHosts =
+    count > 0 ? [message(texts.differences, { count }), ...(isOpen ? [texts.open] : [])] : [];
   const changes = diffSummary(told, diff.drawnElsewhere.length);
-  if (stale !== undefined) return [told.length > 0 && changes, onHosts, stale];
-  if (onHosts) return onHosts;
-  if (hosts?.comparedNothing) return texts.nothing;
-  return isOpen ? texts.partly : changes;
+  if (stale !== undefined) return [...(told.length > 0 ? [changes] : []), ...onHosts, stale];
+  if (count > 0) return onHosts;
+  if (hosts?.comparedNothing) return [texts.nothing];
+  return [isOpen ? texts.partly : changes];
 }
 
 function sectionsByChangeKind(

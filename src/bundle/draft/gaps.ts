@@ -5,6 +5,7 @@ import { labelOfLocation } from '../../design/site/location-labels.ts';
 import { unfilledValueLabel, type OpenValue } from '../../design/site/open-values.ts';
 import { command } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
+import { settingFor } from '../../design/site/value-settings.ts';
 
 const texts = localizedTexts({
   value: { en: '{name}: {value}', as: 'chosen' },
@@ -27,18 +28,7 @@ export function describeGap(index: TopologyIndex, gap: OpenValue): Message {
 
 /** Says where the user enters the values of `gapsOfConfigFiles`. */
 export function howToFillGaps(index: TopologyIndex, gaps: readonly OpenValue[]): Message {
-  const settings = gaps.flatMap(({ what, element = '' }) => {
-    const name = nameOf(index, element);
-    // `--set` takes a name only if it is plain and unique. It always takes an id.
-    const isPlain =
-      /^[\p{L}\d-]+$/u.test(name) &&
-      [...index.hosts.values(), ...index.domains.values()].filter((each) => each.name === name)
-        .length === 1;
-    return [
-      '--set',
-      `${isPlain ? name : element}.${what === 'interface' ? 'interface=NAME' : 'nodeLabel=LABEL'}`,
-    ];
-  });
+  const settings = gaps.flatMap((gap) => ['--set', settingFor(index, gap)]);
   const edit = inlineCode(command('quorate', 'edit', 'FILE', ...settings));
   return message(texts.enter, { command: edit });
 }

@@ -27,21 +27,17 @@ it('begins with the verdict, hides no rule, and gives only true advice', async (
     const json = await runCli('check a.json --format json');
     const { verdict, diagnostics } = JSON.parse(json.out) as Result;
     const { status, out } = await runCli(`check a.json --fail-on ${level}`);
-    const lines = out.trimEnd().split('\n');
-    expect(lines[0]).toBe(verdict);
-    expect(lines[1]).toMatch(
-      /^\d+ errors?, \d+ warnings?, \d+ notes?, \d+ waived\. Must survive: /,
-    );
-    expect(lines.at(-1)).toMatch(new RegExp(`^Exit ${status}\\b`));
-    expect(lines.at(-1)?.match(/\bbecause\b/g)).toHaveLength(1);
-    const hidden = Number(/^(\d+) notes? (?:is|are) hidden/m.exec(out)?.[1] ?? 0);
-    const notes = diagnostics.filter(({ severity }) => severity === 'info');
-    expect(hidden).toBeLessThanOrEqual(notes.length);
-    expect(hidden).toBeGreaterThanOrEqual(
-      notes.filter(({ rule }) => !out.includes(rule) && !ruleById.get(rule)?.gap).length,
-    );
-    for (const { rule } of diagnostics.filter((each) => each.severity !== 'info'))
-      expect(out).toMatch(new RegExp(`^(?:error|warning|to fill in) \\[${rule}\\]`, 'm'));
+    const paragraphs = out.trimEnd().split('\n\n');
+    const said = paragraphs.find((each) => /^(?:Verdict|No verdict)/.test(each)) ?? '';
+    expect(paragraphs.indexOf(said)).toBe(verdict.startsWith('Not confirmed') ? 1 : 0);
+    expect(verdict).toContain(said.replace(/^Verdict.*?: /, '').replaceAll('\n  ', ' '));
+    const last = paragraphs.at(-1);
+    expect(last).toMatch(status === 0 ? /^Check passed/ : /^Check failed because /);
+    expect(last).toMatch(/: \d+ errors?, \d+ warnings?, \d+ notes?/);
+    const hidden = diagnostics.filter(({ rule }) => !out.includes(`[${rule}]`));
+    expect(hidden.filter(({ severity }) => severity !== 'info')).toEqual([]);
+    const isHidden = hidden.some(({ rule }) => !ruleById.get(rule)?.gap);
+    expect(!isHidden || out.includes('--verbose shows all notes')).toBe(true);
     const verbose = (await runCli('check a.json --verbose')).out;
     for (const { message } of diagnostics) expect(verbose).toContain(message);
 
@@ -49,13 +45,16 @@ it('begins with the verdict, hides no rule, and gives only true advice', async (
       expect((await runCli(`check a.json --fail-on ${other}`)).status).toBe(1);
       advised += 1;
     }
-    for (const [, label = '', change] of out.matchAll(/(.*)\n *quorate edit a\.json (.*)/g)) {
+    // The user must replace the words in capitals of a `--set`.
+    const commands =
+      /quorate edit a\.json (--(?:apply|do) .*)(?:(?:\n {2}.*)??\n {2}New verdict: (.*)\.)?/g;
+    for (const [label, change, promised] of out.matchAll(commands)) {
       copyFileSync('a.json', 'b.json');
       expect(await runCli(`edit b.json ${change}`)).toMatchObject({ status: 0 });
       const after = JSON.parse((await runCli('check b.json --format json')).out) as Result;
-      const [, promised] = /New verdict: (.*)\.$/.exec(label) ?? [];
       let isKept: boolean;
-      if (change === '--apply next') isKept = after.verdict.includes(String(promised));
+      if (/^--apply (?:next|in-place|goal:2)$/.test(change ?? ''))
+        isKept = after.verdict.includes(String(promised));
       else if (change === '--apply accept-loss') isKept = after.accepted.length > 0;
       else isKept = !(await runCli('check b.json')).out.includes(`b.json ${change}`);
       expect({ label, change, after: after.verdict, isKept }).toMatchObject({ isKept: true });

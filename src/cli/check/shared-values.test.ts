@@ -33,7 +33,7 @@ it.each<[string, (text: string) => string]>([
   ['another bucket', (text) => moved(text).replace('s3://etcd', 's3://other')],
   ['another DNS name', (text) => moved(text).replaceAll('k8s.corp', 'staging.corp')],
 ])('does not warn of %s', async (_, edit) => {
-  expect((await checkWithCopy(edit)).err).not.toContain('backup folder');
+  expect((await checkWithCopy(edit)).err).not.toContain('backup directory');
 });
 
 it('warns of the API name that a renamed copy has kept, and keeps the exit status', async () => {

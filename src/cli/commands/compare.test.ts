@@ -10,7 +10,7 @@ it('exits with 1 only if the second of two designs is worse', async () => {
   const three = await runCli(`compare ${good} ${bad} stacked`);
   expect(three.status).toBe(0);
   expect(three.out).toMatch(
-    /One site is lost +API stays up +Stops in the case of zone-a +API goes down if all/,
+    /One site is lost +API stays up +API goes down in the case of zone-a +API goes down if all/,
   );
 });
 

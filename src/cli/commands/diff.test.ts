@@ -15,7 +15,7 @@ it('says that it compares only the design in a zip', async () => {
 
 it('names the default of a setting that is absent', async () => {
   await runCli('new --template stacked-3-zones --set network.hostFirewall=false -o b.json');
-  expect((await runCli('diff stacked-3-zones b.json')).out).toContain('yes (default) → no');
+  expect((await runCli('diff stacked-3-zones b.json')).out).toContain('to no (was yes (default))');
 });
 
 it('does not pass a health check that no master meets', async () => {
@@ -26,7 +26,7 @@ it('does not pass a health check that no master meets', async () => {
     status: 1,
     out: expect.stringContaining('may not match'),
   });
-  expect((await runCli(`import ${file} -o c.json`)).out).toMatch(/^Not confirmed/);
+  expect((await runCli(`import ${file} -o c.json`)).out).toMatch(/^Not confirmed/m);
 });
 
 it('takes an empty quota as etcd’s default', async () => {
@@ -95,7 +95,7 @@ it('takes a password that the export removed as no difference, but a new one as 
   expect((await runCli('diff old.json proxy')).out).not.toContain('out of date');
   expect(await runCli('diff old.json new.json')).toMatchObject({
     status: 1,
-    out: expect.stringContaining('http://me:***@proxy:3128 → http://me:***@proxy:3128'),
+    out: expect.stringContaining('http://me:***@proxy:3128 (was http://me:***@proxy:3128)'),
   });
 });
 

@@ -98,9 +98,9 @@ it('ends with what to read or run next', async () => {
   writeFileSync('ready.json', writeDocument(bankDesign()));
   const last = async (line: string) => lastLines((await runCli(`export ${line}`)).err, 1)[0];
   expect(await last('ready.json -o next')).toBe('Next, follow README.md in next.');
-  expect(await last('ready.json -o run --install-scripts')).toMatch(
-    /README\.md in run.*sh setup\.sh/,
-  );
+  expect(
+    lastLines((await runCli('export ready.json -o "my run" --install-scripts')).err, 2),
+  ).toEqual(['Next, read README.md in my run. Then run:', '  sh "my run/setup.sh"']);
   expect(await last('ready.json -o run.zip --install-scripts')).toMatch(
     /unpack run\.zip.*sh setup\.sh/,
   );
@@ -111,10 +111,11 @@ it('writes the files of a design with an error, but exits with 1 and ends with t
   await runCli('new --template stacked-3-zones --set master-2.addresses=10.0.0.999 -o wrong.json');
   const { status, err } = await runCli('export wrong.json -o wrong');
   expect([status, existsSync('wrong/README.md')]).toEqual([1, true]);
+  expect(err).toMatch(/^Error: .*\n.*10\.0\.0\.999/m);
   expect(lastLines(err, 3)).toEqual([
-    'Do not install these files. The design has 1 error:',
-    expect.stringContaining('10.0.0.999'),
-    'Next, fix this error and export again. “quorate check” explains how.',
+    'Do not install these files. The design has 1 error.',
+    'After you have changed the design, export it again:',
+    '  quorate export wrong.json -o wrong',
   ]);
 });
 

@@ -109,7 +109,7 @@ it.each<[string, Files, string]>([
 ])('counts what the files show: %s', async (problem, files, fatal) => {
   const { said } = await runImport(files);
   expect(said).toContain(problem);
-  expect(said).toContain(`\nFails if ${fatal} `);
+  expect(said).toContain(`): Fails if ${fatal} `);
   expect((await runCli('check d.json')).status).toBe(1);
   expect((await runCli(`simulate d.json --fail host:${fatal}`)).status).toBe(1);
 });
@@ -151,7 +151,7 @@ it('lets the user say whether a master that is not ready runs', async () => {
   expect(states).toEqual(['survives', 'fails']);
   expect(
     (await runImport({ ...sound, ...nodeListFile('NotReady NotReady NotReady') })).said,
-  ).toMatch(/\nSurvives the loss of any one host, if “m1” is still/);
+  ).toMatch(/: Survives the loss of any one host, if “m1” is still/);
 });
 
 it('plans with the failed master, and removes it only if it is lost', async () => {
@@ -180,7 +180,7 @@ it.each([
     'm1/var/lib/rancher/k3s/server/manifests/vip.yaml': kubeVip,
   });
   expect(design).toMatchObject({ etcdClusters: [], endpoints: [{ address: '10.0.0.100' }] });
-  expect(said).toMatch(/3 masters\nNo verdict: the cluster stores its data in postgres/);
+  expect(said).toMatch(/3 masters\.\n[^]*\nNo verdict: the cluster stores its data in postgres/);
   expect(JSON.parse((await runCli('analyze d.json --format json')).out)).toMatchObject({
     available: null,
     tolerates: { host: null },
@@ -211,27 +211,28 @@ it('keeps two collected hosts with one address apart, and names one that was not
     ...hostRecordFile('m3', 'unreached'),
   });
   expect(said).toMatch(
-    /Not confirmed.*\n.*no files from m3[^]*2 load balancers.*\n.*error: .*10\.0\.0\.5/,
+    /2 load balancers[^]*Not confirmed.*\n.*not get any files from m3[^]*\nErrors:\n.*10\.0\.0\.5/,
   );
 });
 
 it('says each cause once, and the rest with --verbose', async () => {
   const files = { ...sound, ...balancerFiles(haproxyFile().trimEnd()), 'todo.txt': 'Buy disks' };
-  expect((await runImport(files)).said.trim().split('\n')).toEqual(
+  const lines = (await runImport(files)).said.split('\n').filter(Boolean);
+  expect(lines.slice(0, 8)).toEqual(
     [
       /^Skipped/,
-      /^Wrote/,
+      /^Imported .* into d.json: 2 load balancers, 3 masters/,
+      /Use --verbose/,
       /^Not confirmed: 1 item from/,
       /lb1.*lb2.*does not end with a newline, so/,
-      /-> d.json/,
-      /2 load balancers, 3 masters/,
-      /^Survives/,
-      /--apply confirm/,
-      /^--verbose/,
+      /confirm it/,
+      /quorate edit d.json --apply confirm/,
+      /^Verdict \(amber\): Survives/,
     ].map((line) => expect.stringMatching(line)),
   );
+  expect(lines.filter((line) => line.includes('newline'))).toHaveLength(1);
   const { said } = await runImport(files, ' --verbose');
-  expect(said).toMatch(/m1: control-plane[^]*note: Quorate did not find/);
+  expect(said).toMatch(/m1: control-plane[^]*Note: Quorate did not find/);
   expect(said.match(/Skipped/g)).toHaveLength(1);
 });
 

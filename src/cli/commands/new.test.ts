@@ -26,7 +26,7 @@ cp-3,10.0.0.23,c,master+etcd
   ])('writes to %s what edit --start writes, and says the same', async (file, rest) => {
     const edited = await runCli(`edit edited/${file} --start ${rest}`);
     const created = await runCli(`new -o ${file} --hosts ${rest}`);
-    expect(created).toMatchObject({ status: 0, out: edited.out });
+    expect(created).toMatchObject({ status: 0, out: edited.out.replaceAll('edited/', '') });
     expect(read(file)).toBe(read(`edited/${file}`));
   });
 
@@ -35,7 +35,9 @@ cp-3,10.0.0.23,c,master+etcd
       readStandardInput: async () => Buffer.from(plain),
     });
     expect(JSON.parse(out).hosts).toHaveLength(5);
-    expect(err).toMatch(/^Survives[^]*repeat this command and add: --apply ID\n$/);
+    expect(err).toMatch(
+      /^New design: [^]*\nVerdict[^]* quorate new --hosts - --apply load-balancers:yes\n/,
+    );
   });
 
   it('replaces a file only with --force', async () => {
@@ -51,18 +53,17 @@ cp-3,10.0.0.23,c,master+etcd
 
   it.each(['en', 'zh'])('prints commands for its answers that work in %s', async (language) => {
     const line = `new --hosts unclear.csv -o "my ${language}.yaml" --language ${language}`;
-    const [again = ''] = /--apply ID --force$/m.exec((await runCli(line)).err) ?? [];
-    const { status, out, err } = await runCli(`${line} ${again.replace('ID', answer)}`);
-    const [, id = ''] = /^ {2}apply “(.+?)”/m.exec(out) ?? [];
-    const [edit = ''] = /(?<=quorate )edit .*/.exec(err) ?? [];
-    expect([status, (await runCli(edit.replace('ID', id))).status]).toEqual([0, 0]);
+    const [again = ''] = /(?<=quorate )new .* --apply ID .*/.exec((await runCli(line)).out) ?? [];
+    const { status, out } = await runCli(again.replace('ID', answer));
+    const [edit = ''] = /(?<=quorate )edit .*:yes/.exec(out) ?? [];
+    expect([status, (await runCli(edit)).status]).toEqual([0, 0]);
     expect(read(`my ${language}.yaml`)).toMatch(/kind: control-plane[^]*kind: vip/);
   });
 
   it.each([
-    ['hosts.csv', 'write --hosts hosts.csv'],
-    ['hosts.csv -o no.json', 'write --hosts hosts.csv'],
-    ['--hosts hosts.csv no.json', 'write -o no.json'],
+    ['hosts.csv', 'use --hosts hosts.csv'],
+    ['hosts.csv -o no.json', 'use --hosts hosts.csv'],
+    ['--hosts hosts.csv no.json', 'use -o no.json'],
     ['--hosts stacked -o no.json', 'stacked cannot be read'],
     ['--hosts hosts.csv --template stacked -o no.json', 'not both'],
     ['--template stacked --apply next -o no.json', 'only with --hosts'],

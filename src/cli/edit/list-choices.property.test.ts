@@ -128,7 +128,7 @@ it('says what a list needs, and which roles it guessed', async () => {
     /A host list needs.*list:COLUMN/s,
   );
   writeFileSync('names.csv', 'name,ip\ncp-1,10.0.0.1\n');
-  expect((await runCli('import names.csv -o b.json')).out).toContain('taken from the names');
+  expect((await runCli('import names.csv -o b.json')).out).toContain('inferred from the hostnames');
   expect((await runCli('edit c.json --start names.csv --apply list:9=zone')).status).toBe(2);
 });
 
@@ -239,8 +239,8 @@ it.each([
   const { out } = await runCli(
     `edit ${installer}.json --start a.csv --set cluster.installer=${installer}`,
   );
-  expect(out).toContain('Not checked');
-  expect(out.includes('where etcd runs')).toBe(asks);
+  expect(out).toContain('Verdict (amber)');
+  expect(/where etcd runs|Where does etcd run/.test(out)).toBe(asks);
   const empty = emptyTopology('new');
   const pasted = designFromPastedHosts(mastersCsv(3), {
     ...empty,

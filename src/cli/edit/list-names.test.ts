@@ -53,7 +53,7 @@ it.each(['list.csv', 'd.json'])('gives %s the installer of the masters’ role',
 it.each(['', ',prod'])('asks which to use of RKE2 and k3s, with the cell “%s”', async (cell) => {
   const rows = ['role,name', 'rke2 server,core1', 'rke2 server,core2', 'k3s server,edge1'];
   const list = rows.map((row, at) => row + (at === 0 && cell ? ',cluster' : cell)).join('\n');
-  expect((await startFrom(list)).out).toMatch(/^Not confirmed[^]*several clusters/);
+  expect((await startFrom(list)).out).toMatch(/^Not confirmed[^]*several clusters/m);
   const { out } = await startFrom(list, 'list:role:installer:k3s=skip');
   expect(out).not.toContain('Not confirmed');
   expect(savedDesign()).toMatchObject({ cluster: { installer: 'rke2' }, hosts: [{}, {}] });

@@ -87,7 +87,7 @@ describe('a check script with a weight', () => {
   ])('that was not read takes the answer %s', async (key, check, checkWeight, colour) => {
     const [, file] = await importPair(undefined, 'nopreempt');
     expect((await checkResultOf(file)).verdict).toMatch(
-      /unless the health check of .* stops keepalived/,
+      /unless the .* health check stops keepalived/,
     );
     await runCli(`edit ${file} --apply health-check:${designIn(file).endpoints[0]?.id}:${key}`);
     expect(designIn(file).endpoints[0]).toMatchObject({ check, checkWeight });

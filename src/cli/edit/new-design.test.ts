@@ -26,7 +26,7 @@ it.each(
   const saved = await readFile(file, 'utf8');
   expect(saved).toContain(kept);
   expect(saved).toContain('name: hyperv-4');
-  expect(out).toContain('taken from the names');
+  expect(out).toContain('inferred from the hostnames');
 });
 
 it.each(
@@ -42,7 +42,7 @@ it.each(
 });
 
 it('tells a new file from an edited one', async () => {
-  expect((await runCli('edit b.yaml --start stacked')).err).toBe('Created b.yaml\n');
+  expect((await runCli('edit b.yaml --start stacked')).out).toMatch(/^Created b.yaml: /);
   const { out, err } = await runCli('edit b.yaml --put "w9 worker" --format json');
   expect([err, JSON.parse(out).created]).toEqual(['Wrote b.yaml\n', false]);
 });

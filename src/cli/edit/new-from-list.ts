@@ -3,19 +3,19 @@ import { localizedTexts } from '../../design/model/message.ts';
 import type { Invocation } from '../command.ts';
 import { readBytes } from '../input/read-bytes.ts';
 import { replaceNothing } from '../output/replace-rules.ts';
-import { outputPathOption, writeOutput } from '../output/write-output.ts';
-import { pastablePath, quoteIfSpaced } from '../shell-path.ts';
+import { outputPathOption, writeOutput, writeQuietly } from '../output/write-output.ts';
+import { pastablePath, shellArgument } from '../shell-path.ts';
+import { logSections, printSections, type Section } from '../terminal/layout.ts';
 import type { RequestedChanges } from './changes.ts';
 import { prepareEdit } from './edit-file.ts';
 import { editResultJson } from './edit-json.ts';
+import { editSections, type EditTarget } from './edit-text.ts';
 import { exitStatusOfEdit } from './goal-notes.ts';
-import { messageRenderer, trustedText, type Voice } from './voice.ts';
+import { settingWords } from './set-property.ts';
+import { messageRenderer } from './voice.ts';
 
 const texts = localizedTexts({
-  repeat: 'To apply one of these IDs, repeat this command and add: --apply ID',
-  replace:
-    'Applying an ID that starts with “list:” creates a new design, which replaces {file}. Repeat this command and add: --apply ID --force',
-  edit: 'To answer a question or apply a fix, run: quorate edit {file} --apply ID',
+  repeat: 'To change how the host list is read, replace ID with one of the “list:” IDs above:',
 });
 
 /**
@@ -35,34 +35,36 @@ export async function newDesignFromList(
   const edit = await prepareEdit(path ?? 'untitled.json', changes, environment, voice, {
     isNew: true,
   });
-  const report = edit.lines.join('\n');
+  const { today } = environment;
+  const command = repeatedCommand(changes);
+  const again =
+    path === undefined ? '' : ` -o ${shellArgument(pastablePath(path, 'FILE'))} --force`;
+  const listAnswers: Section = [
+    edit.notes.some((note) => /(?:^|“)list:/.test(note)) && {
+      head: texts.repeat,
+      below: [{ command: `${command} --apply ID${again}` }],
+    },
+  ];
+  const report = (target: EditTarget) => editSections(edit, target, language, today, listAnswers);
   if (path === undefined) {
     environment.print(edit.text);
-    environment.log(report);
+    logSections(report({ edit: (change) => `${command} ${change}` }), invocation);
   } else {
-    // `logged` holds back “Wrote FILE”, so that the verdict comes first.
-    const logged: string[] = [];
-    await writeOutput([{ path, content: edit.text }], replaceNothing, {
-      ...invocation,
-      environment: { ...environment, log: (line) => void logged.push(line) },
-    });
-    const data = isJson && { files: [path], ...editResultJson(edit, language, environment.today) };
-    environment.print(`${data ? JSON.stringify(data) : report}\n`);
-    for (const line of logged) environment.log(line);
+    const write = isJson ? writeOutput : writeQuietly;
+    await write([{ path, content: edit.text }], replaceNothing, invocation);
+    const data = isJson && { files: [path], ...editResultJson(edit, language, today) };
+    if (data) environment.print(`${JSON.stringify(data)}\n`);
+    else printSections(report({ path }), invocation);
   }
-  if (!isJson || path === undefined)
-    for (const line of howToAnswer(report, path, voice)) environment.log(line);
   return exitStatusOfEdit(edit, invocation);
 }
 
-/** The commands that apply the IDs in `report`. Only an answer about the list replaces the file. */
-function howToAnswer(report: string, path: string | undefined, { say }: Voice): string[] {
-  const hasListIds = /(?:^|“)list:/m.test(report);
-  const hasOtherIds = /apply “(?!list:)/.test(report);
-  if (path === undefined) return hasListIds || hasOtherIds ? [say(texts.repeat)] : [];
-  const file = quoteIfSpaced(pastablePath(path, 'FILE'));
-  return [
-    ...(hasOtherIds ? [say(texts.edit, { file: trustedText(file) })] : []),
-    ...(hasListIds ? [say(texts.replace, { file: path })] : []),
+/** The command that makes the same design again, without `-o`. */
+function repeatedCommand({ from = '', set = {}, apply = [] }: RequestedChanges): string {
+  const words = [
+    from === '-' ? from : pastablePath(from, 'LIST'),
+    ...settingWords(set),
+    ...apply.flatMap((id) => ['--apply', id]),
   ];
+  return `quorate new --hosts ${words.map(shellArgument).join(' ')}`;
 }

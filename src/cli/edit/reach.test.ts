@@ -251,7 +251,7 @@ it('names, notes and removes a device, and finds the only endpoint and etcd clus
 });
 
 it.each<[RequestedChanges, string]>([
-  [{ do: ['fly'] }, 'Known: endpoint, location'],
+  [{ do: ['fly'] }, 'Valid edits: endpoint, location'],
   [{ do: ['constructor'] }, 'Unknown edit'],
   [{ do: ['move name=lb-1 into=zone-c'] }, 'Unknown field “into”'],
   [{ do: ['move to=zone-c'] }, '“name” is missing. Usage: move name=NAME [to=NAME]'],

@@ -10,6 +10,7 @@ import {
   propertyValueType,
   type PropertyOwner,
 } from '../../design/model/properties/registry.ts';
+import { maskSecrets } from '../../design/model/secrets/secrets.ts';
 import type { ProgramOption, Topology } from '../../design/model/topology.ts';
 import { planEtcdPlacement } from '../../design/commands/layers/etcd-placement.ts';
 import { devicesIn } from '../../design/model/load-balancing/devices.ts';
@@ -57,6 +58,14 @@ export function parseSetOption(
       return at > 0 ? [text.slice(0, at), text.slice(at + 1)] : refuse(texts.set, { text });
     }),
   );
+}
+
+/** The opposite of {@link parseSetOption}. Secrets are masked, because logs are kept and shared. */
+export function settingWords(set: Readonly<Record<string, unknown>>): string[] {
+  return Object.entries(set).flatMap(([path, value]) => [
+    '--set',
+    `${path}=${maskSecrets(String(value), path.split('.').at(-1))}`,
+  ]);
 }
 
 /**

@@ -45,5 +45,5 @@ it.each([
 });
 
 it('does not propose an existing file as the output', async () => {
-  expect((await runCli('export stacked d.json')).err).toContain('Leave out d.json');
+  expect((await runCli('export stacked d.json')).err).toContain('Remove d.json');
 });

@@ -7,11 +7,29 @@ import { printedWidth } from '../../report/blocks/text-table.ts';
 const unbreakable =
   /(?:[（“]?\p{Script=Han}|[^ ，。、；：）”\p{Script=Han}]+|[ ，。、；：）”])[，。、；：）”]* */gu;
 
+/** Also matches a whole command: one in quotes, or one that follows a colon and ends the text. */
+const unbreakableOrCommand = new RegExp(
+  `[“\`]quorate [^”\`]*[”\`][,.，。]? *|(?<=[:：] ?)quorate .*$|${unbreakable.source}`,
+  'gu',
+);
+
+/** The maximum width of text in a terminal, and the width of help text in a pipe. */
+export const mostColumns = 100;
+
+/** Like {@link wrapAfterPrefix}, but keeps each command on one line, so that it can be pasted. */
+export const wrapOutsideCommands = (start: string, text: string, columns: number): string[] =>
+  wrapAfterPrefix(start, text, columns, unbreakableOrCommand);
+
 /** Wraps `text` after the prefix `start`. Later lines are indented by the prefix's width. */
-export function wrapAfterPrefix(start: string, text: string, columns: number): string[] {
+export function wrapAfterPrefix(
+  start: string,
+  text: string,
+  columns: number,
+  units = unbreakable,
+): string[] {
   const indent = ' '.repeat(printedWidth(start));
   const lines = [start];
-  for (const [part] of text.matchAll(unbreakable)) {
+  for (const [part] of text.matchAll(units)) {
     const line = lines.pop() ?? '';
     const fits =
       printedWidth(line) === indent.length || printedWidth(line + part.trimEnd()) <= columns;

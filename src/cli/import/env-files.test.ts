@@ -46,7 +46,7 @@ it.each([
   ['an address is not used', `${plain}MASTER3=10.7.0.23\n`, undefined],
   ['the file only lies in the folder', plain, 'lb'],
 ])('is incomplete if %s', async (_, text, files) => {
-  expect((await importWithEnv('prod.env', text, files)).said).toMatch(/^Not confirmed/);
+  expect((await importWithEnv('prod.env', text, files)).said).toMatch(/^Not confirmed/m);
 });
 
 it('keeps secrets out of the design and its notes', async () => {
@@ -112,7 +112,7 @@ it('gives each host the values of its own file', async () => {
 it('does not give a host the values of another one, and names the unused file', async () => {
   const { out, err, balancers } = await importBalancerPair('all/lb1/.env');
   expect(balancers).toHaveLength(2);
-  expect(out).toMatch(/^Not confirmed.*\n.*lb2\/haproxy.cfg.*M1, M2.*\n.*lb2\/keepalived.conf/);
+  expect(out).toMatch(/^Not confirmed.*\n.*lb2\/haproxy.cfg.*M1, M2.*\n.*lb2\/keepalived.conf/m);
   expect(err).toContain('Not used: all/lb2/.env.');
 });
 

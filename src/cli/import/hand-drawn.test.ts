@@ -78,12 +78,14 @@ it('does not ask about a diagram with an embedded design', async () => {
 it('asks the question of a list about a VIP without lines', async () => {
   writeFileSync('vip.mmd', `flowchart TB\n v["API VIP 10.20.0.10"]\n ${masters('master + etcd')}`);
   expect((await runCli('check vip.mmd')).out).toContain(
-    'Does a redundant load balancer answer at 10.20.0.10',
+    'Is 10.20.0.10 served by a redundant load balancer?',
   );
 });
 
 it('points to the open question of a diagram without etcd', async () => {
   writeFileSync('bare.mmd', `flowchart TB\n v["kube-vip 10.20.0.10"] --> ${masters('master')}`);
-  expect((await runCli('import bare.mmd -o bare.json')).out).toContain('--list offers');
+  expect((await runCli('import bare.mmd -o bare.json')).out).toContain(
+    'quorate edit bare.json --apply etcd-placement:masters',
+  );
   expect((await runCli('check bare.json')).out).toContain('Where does etcd run?');
 });

@@ -17,7 +17,7 @@ const texts = localizedTexts({
 });
 
 /**
- * Parses `--as NODE=READING`, `--host NODE=NODE` and `--zone NODE=NODE` into one correction per
+ * Parses `--as NODE=READING`, `--host NODE=HOST` and `--zone NODE=ZONE` into one correction per
  * node. Throws CliError for an invalid one.
  */
 export function parseImportCorrections(options: OptionValues): readonly Correction[] {

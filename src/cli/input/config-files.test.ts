@@ -45,7 +45,7 @@ it('passes on files of unknown kinds, so that the import can account for them', 
   expect(await readFolderWith({ 'haproxy.cfg': haproxy, 'notes.txt': 'VIP 10.0.0.10\n' })).toEqual([
     './haproxy.cfg',
     './notes.txt',
-    'Skipped, because these are not supported config files: ./notes.txt.',
+    'Skipped, because these were not recognised as config files: ./notes.txt.',
   ]);
 });
 

@@ -49,7 +49,7 @@ export const designTool = defineTool({
       isTouched ? voice.say(isUndone ? texts.undone : texts.edited) : undefined,
       edit.newFileWarning,
       voice.say(before === undefined ? texts.created : edited, { file }),
-      ...edit.lines,
+      ...edit.lines(),
     ].filter((line) => line !== undefined);
   },
 });

@@ -7,7 +7,9 @@ it.each(['md', 'txt', 'json', 'sarif'])('says why `check -o x.%s` exits with 1',
   expect(await runCli(`check stacked-3-zones --fail-on unknown -o x.${ending}`)).toEqual({
     status: 1,
     out: '',
-    err: `Wrote x.${ending}\nExit 1, because --fail-on unknown fails on placeholders, empty fields or other unknowns.\n`,
+    err: expect.stringMatching(
+      `^Wrote x.${ending}\nCheck failed because --fail-on unknown does not allow placeholders, .*\n$`,
+    ),
   });
 });
 

@@ -56,7 +56,11 @@ async function printToFile(command: CliCommand, invocation: Invocation): Promise
     .run({
       ...invocation,
       options: { ...options, format: options['format'] ?? (named === 'yaml' ? 'json' : named) },
-      environment: { ...invocation.environment, print: (text) => void parts.push(text) },
+      environment: {
+        ...invocation.environment,
+        print: (text) => void parts.push(text),
+        terminals: { error: invocation.environment.terminals?.error },
+      },
       explainExit: (given) => void (reason = given),
     })
     .catch((error: unknown) => {

@@ -124,7 +124,7 @@ describe('render --update', () => {
 
     it.each([
       ['with', (picture: Buffer) => picture, 'You had edited'],
-      ['without', (picture: Buffer) => readChecksum(picture).rest, 'The earlier'],
+      ['without', (picture: Buffer) => readChecksum(picture).rest, 'The previous'],
     ])('saves an edit of a file %s a checksum, once', async (_, asWritten, said) => {
       const edited = annotated(asWritten(readFileSync(file)));
       writeFileSync(file, edited);

@@ -13,7 +13,7 @@ import {
 import { writeDocument } from '../../design/persistence/write-document.ts';
 import { filesBelow, isFolder } from '../input/files-below.ts';
 import type { ExistingExport } from '../input/read-export.ts';
-import { pastablePath, quoteIfSpaced } from '../shell-path.ts';
+import { pastablePath, shellArgument } from '../shell-path.ts';
 
 const texts = localizedTexts({
   stale:
@@ -26,7 +26,7 @@ const mostNamed = 10;
 /** Says that the export `output` is out of date, with the command that renews it from `source`. */
 export function staleExportNote(source: string, output: string): Message {
   const [from, to] = [pastablePath(source, 'DESIGN'), pastablePath(output, 'EXPORT')].map(
-    quoteIfSpaced,
+    shellArgument,
   );
   return message(texts.stale, { output, command: `quorate export ${from} -o ${to}` });
 }

@@ -144,6 +144,6 @@ describe.each(['export NEXT --config-files', 'plan running.json NEXT'])('%s', (l
     const edited = Object.keys(first).find((path) => path.endsWith('haproxy.cfg')) ?? '';
     startWith(asOlder(first));
     appendFileSync(join('out', edited), 'listen mine\n');
-    expect(await exportFolder(first)).toMatch(/^The earlier \S+haproxy\.cfg is saved as \S+\n$/);
+    expect(await exportFolder(first)).toMatch(/^The previous \S+haproxy\.cfg was saved as \S+\n$/);
   });
 });

@@ -29,10 +29,10 @@ it('saves another design before edit -o replaces it, and keeps an existing copy'
   for (const name of 'abc') await runCli(`edit ${name}.json --start a.csv`);
   const other = readFileSync('b.json', 'utf8');
   expect((await runCli('edit a.json --set m1.storage=nas7 -o b.json')).err).toContain(
-    'another design',
+    'a different design',
   );
   expect((await runCli('edit a.json --set m1.storage=nas8 -o b.json')).err).toContain(
-    'nas7 → nas8',
+    'to nas8 (was nas7)',
   );
   await runCli('edit a.json --set m1.storage=nas8 -o c.json --force');
   expect(backupFiles().map((name) => readFileSync(name, 'utf8'))).toEqual([other, 'mine']);

@@ -12,7 +12,7 @@ it('says how long requests hang, and counts no unknown time as zero', () => {
     scenarioText(index, { scenario: { failed: ['zone-a'] }, report }, [], 'en', {
       isVerbose: false,
     }),
-  ).toContain('Requests hang for up to 45 s, plus the takeover of f5.');
+  ).toContain('Requests hang for up to 45 s, plus the failover time of f5.');
   expect(scenarioJson(index, report, [], 'en').interruptions).toContainEqual({
     what: 'f5-2 takes over, but the failover time is not known',
     seconds: null,

@@ -3,14 +3,15 @@ import { indexTopology } from '../graph/topology-index.ts';
 import { localizedTexts, message, verbatim, type Message } from '../model/message.ts';
 import type { Topology } from '../model/topology.ts';
 import { DiffDescriber, elementKindLabel, type ValueChange } from './describe-diff.ts';
+import type { ValueWording } from './describe-value.ts';
 import type { ElementChange } from './diff-topologies.ts';
 import type { Change } from './list-changes.ts';
 import { removedTwinId, reusedIds } from './reused-ids.ts';
 
 const texts = localizedTexts({
-  added: 'New: {kinds}',
+  added: 'Added: {kinds}',
   removed: 'Removed: {kinds}',
-  isNew: { en: 'New', as: 'change' },
+  isNew: 'Added',
   isRemoved: 'Removed',
   isChanged: 'Changed',
   layout: 'Positions on the canvas',
@@ -24,7 +25,7 @@ export interface DescribedChange {
   readonly id: string | null;
   /** The id of the element's shape in the picture of the changes, if that is not `id`. */
   readonly shape?: string;
-  /** A label such as `New: master, etcd member`. Null if `values` describes the change. */
+  /** A label such as `Added: master, etcd member`. Null if `values` describes the change. */
   readonly event: Message | null;
   readonly values: readonly ValueChange[];
 }
@@ -33,8 +34,9 @@ export function describeChanges(
   changes: readonly Change[],
   before: Topology,
   after: Topology,
+  wording?: ValueWording,
 ): readonly DescribedChange[] {
-  const describer = new DiffDescriber(before, after);
+  const describer = new DiffDescriber(before, after, wording);
   const [was, is] = [indexTopology(before), indexTopology(after)];
   const reused = reusedIds(before, after);
   return changes.map((change): DescribedChange => {
@@ -75,7 +77,7 @@ export function describeChanges(
 }
 
 /**
- * Returns the “New” or “Removed” label of an element, otherwise null. For a host, it lists the
+ * Returns the “Added” or “Removed” label of an element, otherwise null. For a host, it lists the
  * kinds of its components.
  */
 function addedOrRemovedLabel(

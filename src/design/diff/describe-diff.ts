@@ -45,7 +45,12 @@ import type {
   TopologyDiff,
   NoteChange,
 } from './diff-topologies.ts';
-import { clipValue, describeChangedValue, maskedChange } from './describe-value.ts';
+import {
+  clipValue,
+  describeChangedValue,
+  maskedChange,
+  type ValueWording,
+} from './describe-value.ts';
 
 const texts = localizedTexts({
   arrow: '{field}: {before} → {after}',
@@ -115,8 +120,10 @@ export class DiffDescriber {
   readonly #clusters: Readonly<Record<'before' | 'after', Cluster>>;
   readonly #checks: Readonly<Record<'before' | 'after', Topology['checks']>>;
   readonly #result: Topology;
+  readonly #wording: ValueWording;
 
-  constructor(before: Topology, after: Topology) {
+  constructor(before: Topology, after: Topology, wording: ValueWording = 'words') {
+    this.#wording = wording;
     this.#result = after;
     this.#clusters = { before: before.cluster, after: after.cluster };
     this.#checks = { before: before.checks, after: after.checks };
@@ -312,11 +319,11 @@ export class DiffDescriber {
     const usual = property && properties[owner as PropertyOwner].usual[field];
     // Show a missing value as “not set” if the property has a real choice called “none”.
     const absent = property?.choices?.['none'] && texts.notSet;
+    const describe = (value: unknown, other: unknown, index: TopologyIndex, id?: string) =>
+      describeChangedValue(field, value, other, index, this.#wording, id);
     const valueLabel = (value: unknown): MessageValue | undefined =>
       value === undefined && usual !== undefined
-        ? message(texts.usual, {
-            value: valueLabel(usual) ?? describeChangedValue(field, usual, undefined, this.#before),
-          })
+        ? message(texts.usual, { value: valueLabel(usual) ?? describe(usual, [], this.#before) })
         : value === undefined
           ? absent
           : property?.choices?.[String(value)]?.label;
@@ -328,8 +335,8 @@ export class DiffDescriber {
     ];
     return {
       field: propertyLabels(owner, [field]),
-      before: valueLabel(before) ?? describeChangedValue(field, was, is, this.#before, element),
-      after: valueLabel(after) ?? describeChangedValue(field, is, was, this.#after, element),
+      before: valueLabel(before) ?? describe(was, is, this.#before, element),
+      after: valueLabel(after) ?? describe(is, was, this.#after, element),
     };
   }
 

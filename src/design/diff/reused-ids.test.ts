@@ -60,7 +60,7 @@ it('lists each of the two hosts with its roles', () => {
     ({ name, event }) =>
       event ? `${renderMessage(name, 'en')} ${renderMessage(event, 'en')}` : [],
   );
-  expect(rows).toEqual(['lb-9 New: load balancer', `${old.name} Removed: worker`]);
+  expect(rows).toEqual(['lb-9 Added: load balancer', `${old.name} Removed: worker`]);
 });
 
 it('takes the two changes together, and keeps the ids', () => {

@@ -74,9 +74,9 @@ describe('a change', () => {
       addComponentCommand('control-plane'),
     );
     const theirs = runCommands(grown, setAddress('host-m1', '10.0.0.77'));
-    const first = applyMatchingChange(mine, theirs, /New: load balancer/);
+    const first = applyMatchingChange(mine, theirs, /Added: load balancer/);
     expect(first.along).toBe(0);
-    const both = applyMatchingChange(first.topology, theirs, /New: master/).topology;
+    const both = applyMatchingChange(first.topology, theirs, /Added: master/).topology;
     expect(linksAsText(both).toSorted()).toEqual(linksAsText(grown).toSorted());
   });
 
@@ -105,7 +105,7 @@ describe('a change', () => {
     const unknown = [{ fact: 'address', element: grown.hosts.at(-1)?.id ?? '' }];
     const theirs = { ...grown, checks: { ...grown.checks, unknown } };
     expect(changeRows(mine, theirs)).toHaveLength(2);
-    expect(applyMatchingChange(mine, theirs, /New: worker/).topology.checks.unknown).toEqual(
+    expect(applyMatchingChange(mine, theirs, /Added: worker/).topology.checks.unknown).toEqual(
       unknown,
     );
   });

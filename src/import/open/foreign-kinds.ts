@@ -16,6 +16,7 @@ const texts = localizedTexts({
     'Quorate cannot read this kind of diagram. Import a host list, a draw.io drawing or a Mermaid diagram.',
   workbook:
     'Quorate reads only .xlsx workbooks that are not password-protected. Save it in that format, or copy and paste the rows that list the hosts.',
+  design: 'Use the design file that it reports on.',
   rows: 'Quorate cannot read it. If it contains a host list, copy and paste the rows.',
 });
 
@@ -31,6 +32,14 @@ interface ForeignKind {
  * instead.
  */
 const foreignKinds: readonly ForeignKind[] = [
+  {
+    marks: [
+      /^[[{]/,
+      /"(?:unusedWaivers|apiDown|tolerates|failingShare|ruleId|drawnElsewhere|diagnostics)":/,
+    ],
+    kind: { en: 'a report from Quorate, not a design' },
+    bring: texts.design,
+  },
   {
     marks: [/"type"\s*:\s*"excalidraw"/],
     kind: { en: 'an Excalidraw drawing' },

@@ -13,7 +13,9 @@ it('settles a fatal zone with the commands that it prints, and leaves the goal a
   expect((await runCli('check a.json')).out).not.toContain('--survive');
   expect(await runCli('check a.json')).toMatchObject({
     status: 1,
-    out: expect.stringMatching(/a.json --apply next\n.*\n.*a.json --apply accept-loss\n/),
+    out: expect.stringMatching(
+      /a.json --apply next\n[^]*\nOr accept .*:\n.*a.json --apply accept-loss\n/,
+    ),
   });
   await runCli('edit a.json --apply accept-loss');
   expect(await runCli('check a.json')).toMatchObject({ status: 0, err: '' });
@@ -32,7 +34,7 @@ it('names the cause in the layer that the verdict blames', async () => {
   ];
   writeFileSync('a.csv', `name,ip,role,zone\n${rows.join('\n')}\napi,10.0.0.9,vip,\n`);
   expect((await runCli('check a.csv')).out).toMatch(
-    /^Fails if east is lost: no other host can take over[^]*Cause of the red verdict:\nerror \[lb\/shared-domain\]/,
+    /^Verdict \(red\): Fails if east is lost: no other host can take over[^]*Cause of the red verdict:\nError: .* \[lb\/shared-domain\]/,
   );
 });
 
@@ -61,7 +63,9 @@ it.each(['red', 'error', 'warning'])('says that an open verdict has passed %s', 
   writeFileSync('a.csv', twoMasters);
   expect(await runCli(`check a.csv --fail-on ${level}`)).toMatchObject({
     status: 0,
-    out: expect.stringMatching(/Exit 0.* open question.* Use --fail-on unknown.\n$/),
+    out: expect.stringMatching(
+      /Check passed.*\n.* unanswered question. Use --fail-on unknown .*\n$/,
+    ),
   });
 });
 
@@ -69,7 +73,7 @@ it('prints one command to confirm an import, below what it has left out', async 
   const rows = [1, 2, 3].map((at) => `m${at},10.0.0.${at},master+etcd\n`).join('');
   writeFileSync('a.csv', `name,ip,role\n${rows}api,10.0.0.9,kube-vip\nw1,10.0.0.5,wroker\n`);
   const { out } = await runCli('check a.csv');
-  expect(out).toMatch(/^Not confirmed[^]*Not confirmed:[^]*10\.0\.0\.5[^]*--apply confirm/);
+  expect(out).toMatch(/^Not confirmed.*\n {2}.*10\.0\.0\.5[^]*--apply confirm/);
   expect(out.match(/--apply confirm/g)).toHaveLength(1);
 });
 
@@ -88,7 +92,7 @@ it('names a retired worker, and a column of remarks', async () => {
   ];
   writeFileSync('a.csv', `name,ip,role,status,remark\n${rows.join('\n')}\n`);
   const { err } = await runCli('check a.csv');
-  expect(err).toContain('a remark for w1');
+  expect(err).toContain('or remark for w1');
   expect(err).toContain('column remark');
 });
 
@@ -122,5 +126,5 @@ it('names a master that may be retired, also in a red design', async () => {
   );
   const more = 'old,10.0.0.5,master+etcd,a,retired\napi,10.0.0.9,kube-vip,,\n';
   writeFileSync('a.csv', `name,ip,role,zone,status\n${rows.join('')}${more}`);
-  expect((await runCli('check a.csv')).out).toContain('a remark for old');
+  expect((await runCli('check a.csv')).out).toContain('or remark for old');
 });

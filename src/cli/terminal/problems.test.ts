@@ -4,16 +4,19 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { fatalLossRule } from '../../design/model/requirements/waivers.ts';
 import type { Waiver } from '../../design/model/topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { checkResultJson } from './check-json.ts';
-import { printTerminal } from '../../report/blocks/print-terminal.ts';
-import { problemListBlocks } from './problem-list-text.ts';
-import type { Checked } from './checked.ts';
+import { checkResultJson } from '../check/check-json.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { exitStatusOf } from '../check/exit-status.ts';
+import { layOut } from './layout.ts';
+import { uncheckedFacts } from './missing-values.ts';
+import { allProblemSections } from './problems.ts';
+import { savedDesign } from './shown-design.ts';
+import type { Checked } from '../check/checked.ts';
 
-const checkResultText = (checked: Checked, language: 'en', isVerbose = false): string =>
-  printTerminal(
-    problemListBlocks({ file: 'a', source: { path: 'a', text: '' }, checked }, isVerbose, false),
-    language,
-  );
+function checkResultText(checked: Checked, language: 'en', isVerbose = false): string {
+  const problems = allProblemSections(savedDesign(checked, 'a'), { isVerbose });
+  return `${layOut([...problems, [uncheckedFacts(checked)]], language)}\n`;
+}
 
 function checkWithWaivers(...waivers: Waiver[]): Checked {
   const document = topology().zones(2).stacked(2).loadBalancers(2).vip('10.0.0.9').build();
@@ -30,12 +33,12 @@ const graded: Waiver = {
 };
 const idle: Waiver = { rule: 'etcd/no-members', severity: 'off', reason: 'old' };
 
-describe('checkText', () => {
+describe('the problems', () => {
   it('lists waivers and their effect', () => {
     const text = checkResultText(checkWithWaivers(off, graded, idle), 'en', true);
     expect(text).toMatch(/Default severity: \w+\. Changed because: known\n/);
     expect(text).toMatch(
-      /waived \[control-plane\/two-masters-stacked\](?:.*\n {2})+Waived because: a lab\n/,
+      /Waived: .* \[control-plane\/two-masters-stacked\](?:.*\n {2})+Waived because: a lab\n/,
     );
     expect(text).toContain('Unused waivers: etcd/no-members\n');
   });
@@ -47,7 +50,7 @@ describe('checkText', () => {
     expect(checkResultText(checkWithWaivers(idle), 'en')).not.toContain('hide the risk');
   });
 
-  it('counts the notes that it hides', () => {
+  it('shows a note that folds only with --verbose', () => {
     const checked = checkWithWaivers();
     const shown = checked.diagnostics.find(({ fold, isGap }) => !fold && !isGap)!;
     const note = {
@@ -56,8 +59,14 @@ describe('checkText', () => {
       rule: 'security/audit-log-off',
       severity: 'info',
     } as const;
-    const diagnostics = [shown, { ...note, fold: 'expected' }, { ...note, isGap: true }] as const;
-    expect(checkResultText({ ...checked, diagnostics }, 'en')).toContain('\n1 note is hidden.');
+    const folded = { ...checked, diagnostics: [shown, { ...note, fold: 'expected' } as const] };
+    expect(checkResultText(folded, 'en')).not.toContain(note.rule);
+    expect(checkResultText(folded, 'en', true)).toContain(note.rule);
+    const { why } = exitStatusOf(
+      [{ file: 'a', source: { path: 'a', text: '' }, checked: folded }],
+      'none',
+    );
+    expect(renderMessage(why, 'en')).toContain('1 note (--verbose shows all notes)');
   });
 
   it('names a host and its component of the same name once', () => {
@@ -68,7 +77,9 @@ describe('checkText', () => {
       { kind: 'component', id },
     ] as const;
     const diagnostics = [{ ...checked.diagnostics[0]!, targets }];
-    expect(checkResultText({ ...checked, diagnostics }, 'en', true)).toContain(`In: ${name}\n`);
+    expect(checkResultText({ ...checked, diagnostics }, 'en', true)).toContain(
+      `Affects: ${name}\n`,
+    );
   });
 
   it('names a host once if its master and its etcd member have other names', () => {
@@ -82,7 +93,7 @@ describe('checkText', () => {
     ] as const;
     const diagnostics = [{ ...checked.diagnostics[0]!, targets }];
     expect(checkResultText({ ...checked, diagnostics }, 'en', true)).toContain(
-      `In: ${checked.index.hosts.get(host)!.name}\n`,
+      `Affects: ${checked.index.hosts.get(host)!.name}\n`,
     );
   });
 });
@@ -99,7 +110,7 @@ describe('unknown facts', () => {
   it('end the list of problems', () => {
     const checkedDesign = unsure('1.73.4');
     const line =
-      '2 facts are unknown: backup of “etcd”, Kubernetes 1.73.4 (Quorate covers Kubernetes up to 1.37).';
+      '2 details are unknown: backup of “etcd”, Kubernetes 1.73.4 (Quorate covers Kubernetes up to 1.37).';
     const fine = { ...checkedDesign, diagnostics: [] };
     expect(checkResultText(fine, 'en')).toContain(`No problems found so far. ${line}`);
     // “To fill in” has the backup target.
