@@ -71,9 +71,9 @@ describe('an SQL database instead of etcd', () => {
     expect(apiDownWarning(k3s, sql)).toBeUndefined();
     expect(problemsOf(sql)).not.toContain('lb/kube-vip-quorum');
     const texts = buildDesignBundle(sql, 'en').files.filter(({ path }) => path.endsWith('.md'));
-    expect(texts.map(({ content }) => content).join('')).not.toMatch(
-      /API is unavailable|and (?:their )?etcd\b(?!\))|etcd keeps|etcd quorum/,
-    );
+    const lines = texts.flatMap(({ content }) => String(content).split('\n'));
+    const aboutEtcd = /API is unavailable|and (?:their )?etcd\b(?!\))|etcd keeps|etcd quorum/;
+    expect(lines.filter((line) => aboutEtcd.test(line))).toEqual([]);
   });
 
   it('is taken back by the offer, the button, or an installer without it', () => {
