@@ -1,2 +1,2 @@
 /** Version of Quorate. A test keeps it equal to package.json. */
-export const toolVersion = '0.14.0';
+export const toolVersion = '0.15.0';
