@@ -73,8 +73,7 @@ async function spreadHosts(workspace: Workspace): Promise<void> {
   // New sites also need their racks and subnets, which `changeTopology` adds.
   if (first === undefined || (second === undefined && enclosingSiteOf(index, first.id) === first)) {
     const { changeTopology } = await import('./apply-layer-change.ts');
-    changeTopology(workspace, 'spread');
-    return;
+    return changeTopology(workspace, 'spread');
   }
   const isPart = selectedHosts(index, selection).length > 1;
   const { kind, parent } = first;

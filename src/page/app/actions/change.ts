@@ -13,7 +13,7 @@ function layerChangeAction(id: LayerChangeId): ActionRow {
     needs: [needsEditing, masters],
     run: async (workspace) => {
       const { changeTopology } = await import('./apply-layer-change.ts');
-      changeTopology(workspace, id);
+      await changeTopology(workspace, id);
     },
   };
 }

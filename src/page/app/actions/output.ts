@@ -20,7 +20,7 @@ import type { VersionStorage } from '../../platform/storage/version-storage.ts';
 import { printPage } from './printing.ts';
 import type { Services } from '../services.ts';
 import { components, content, opensDialog } from './action-helpers.ts';
-import { runTaskWithProgress } from './long-task.ts';
+import { runTaskWithProgress } from '../../platform/react/long-task.ts';
 import { downloadName } from '../../platform/export/download-name.ts';
 
 const texts = localizedTexts({

@@ -4,7 +4,7 @@ import { designPageFile, type PageFormat } from '../../../report/page-file.ts';
 import { saveFile } from '../../platform/browser/files.ts';
 import { documentFooterOf } from '../../platform/export/formatted-design.ts';
 import { runJob } from '../../platform/jobs/client.ts';
-import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
+import type { Workspace } from '../../platform/react/workspace.tsx';
 import { downloadName } from '../../platform/export/download-name.ts';
 
 const texts = localizedTexts({
@@ -51,8 +51,7 @@ export async function downloadDesignReview(
   const { topology } = document.getState();
   const { language, notify } = session.getState();
   try {
-    const { designReviewPage } = await import('../../../report/review-report.ts');
-    const page = designReviewPage(topologyIndex(topology), language);
+    const page = await runJob('reviewPage', { topology, language });
     const [extension, type] = fileTypes[format];
     const text = designPageFile(format, page, documentFooterOf(topology, language));
     saveFile(`${await downloadName(topology, language)}-review.${extension}`, text, type);

@@ -1,13 +1,10 @@
 import { useMemo, useState } from 'react';
-import { type ListChoices, rowsWithRole } from '../../../design/lists/list-row.ts';
-import { shouldReplaceHosts } from '../../../design/lists/replace-hosts.ts';
-import { describeSkippedInput, type LeftOut } from '../../../design/model/provenance/left-out.ts';
+import type { ListChoices } from '../../../design/lists/list-row.ts';
+import type { LeftOut } from '../../../design/model/provenance/left-out.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { mixedClusters } from '../../../import/configs/tools/list-clusters.ts';
-import { readListTable } from '../../../import/configs/tools/table-of-config.ts';
-import { withLeftOut } from '../../../import/left-out.ts';
-import { planListPaste, type ListPlan } from '../../../import/open/pasted-list.ts';
-import { parseHostList } from '../../../import/configs/tools/read-list.ts';
+import { previewPaste, type PasteInput } from '../../platform/jobs/paste.ts';
+import { mostHostsWithoutWorker } from '../../platform/react/long-edit.ts';
+import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { SegmentedControl } from '../../ui/segmented-control.tsx';
 import styles from './paste.module.css';
@@ -19,6 +16,9 @@ const mostNames = 12;
 /**
  * Plans how a pasted list is applied: by adding its hosts, or by replacing those of the design.
  * `choice` is the control to switch, shown if both are possible.
+ *
+ * A large list or design is planned in a worker. Until it answers, the previous plan is returned with
+ * `isOutdated`. That plan is only for showing, and must not be applied.
  */
 export function usePastedListPlan(
   topology: Topology,
@@ -28,27 +28,21 @@ export function usePastedListPlan(
   skipped?: readonly LeftOut[],
 ) {
   const t = useTexts(texts);
-  const [chosen, setChosen] = useState<'replace' | 'add' | undefined>(
-    keepsHosts ? 'add' : undefined,
+  const [chosen, setChosen] = useState<PasteInput['chosen']>(keepsHosts ? 'add' : undefined);
+  const input = useMemo(
+    () => ({ topology, text, choices, chosen, skipped }),
+    [topology, text, choices, chosen, skipped],
   );
-  const { list, plan, problem, canReplace, isReplacing } = useMemo(() => {
-    const reading = readListTable(text, '');
-    if (!reading.ok) return { problem: reading.message };
-    const alone = parseHostList(reading.table, choices);
-    const isCluster = rowsWithRole(alone.rows, 'control-plane').length > 0;
-    const replaces =
-      isCluster && (chosen ? chosen === 'replace' : shouldReplaceHosts(topology, alone.rows));
-    const read = replaces ? alone : parseHostList(reading.table, choices, topology);
-    const planned = planListPaste(topology, [read], replaces, text);
-    const mixed = mixedClusters([read]);
-    return {
-      list: read,
-      plan: withSkippedParts(planned, skipped ?? [], choices),
-      problem: mixed[0] ? describeSkippedInput('clusters', mixed, mixed.length) : planned.problem,
-      canReplace: isCluster,
-      isReplacing: replaces,
-    };
-  }, [topology, text, choices, chosen, skipped]);
+  const isLarge =
+    text !== '' &&
+    Math.max(topology.hosts.length, text.split('\n').length) > mostHostsWithoutWorker;
+  const direct = useMemo(
+    () => (isLarge ? null : { input, result: previewPaste(input) }),
+    [isLarge, input],
+  );
+  const { latest, result, error } = useJob('pastePreview', isLarge ? input : null);
+  const shown = direct ?? latest;
+  const { list, plan, problem, canReplace, isReplacing } = shown?.result ?? {};
   const removed = plan ? removedNames(topology, plan.after) : [];
   const names = [...removed.slice(0, mostNames), ...(removed.length > mostNames ? ['…'] : [])];
   const choice = canReplace && topology.hosts.length + topology.failureDomains.length > 0 && (
@@ -65,17 +59,9 @@ export function usePastedListPlan(
       {names.length > 0 && <p>{t('listUse.removed', { names: names.join(t('listUse.comma')) })}</p>}
     </div>
   );
-  return { list, plan, problem, isReplacing, choice };
-}
-
-/** Adds the parts of a file that its text lacks, such as hidden rows, to the points to confirm. */
-function withSkippedParts(
-  plan: ListPlan,
-  skipped: readonly LeftOut[],
-  { confirmed }: ListChoices,
-): ListPlan {
-  const after = confirmed ? plan.after : withLeftOut(plan.after, skipped);
-  return { ...plan, after, doubts: [...skipped, ...plan.doubts] };
+  const isOutdated = isLarge && result === null;
+  const plannedText = shown?.input.text ?? '';
+  return { list, plan, problem, isReplacing, choice, plannedText, isOutdated, error };
 }
 
 function removedNames(before: Topology, after: Topology): string[] {

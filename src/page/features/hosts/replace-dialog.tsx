@@ -2,8 +2,14 @@ import { useMemo, useRef, type ReactNode } from 'react';
 import { planReplaceWord } from '../../../design/commands/series/replace-word.ts';
 import type { TextTable } from '../../../locales/text-table.ts';
 import { useEdit } from '../../platform/react/edit.ts';
+import { runLongEdit } from '../../platform/react/long-edit.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useSession, useText, useTopologyIndex } from '../../platform/react/workspace.tsx';
+import {
+  useSession,
+  useText,
+  useTopologyIndex,
+  useWorkspace,
+} from '../../platform/react/workspace.tsx';
 import { dialogData } from '../../store/open-dialog.ts';
 import { announce } from '../../ui/announce.ts';
 import { Button } from '../../ui/button.tsx';
@@ -31,12 +37,20 @@ export function ReplaceDialog(): ReactNode {
     () => planReplaceWord(index, { from, to }),
     [index, from, to],
   );
+  const workspace = useWorkspace();
   const edit = useEdit();
   const confirm = useRef<HTMLButtonElement>(null);
   const count = changes.length;
   const close = (): void => set({ dialog: null });
   const replace = (): void => {
-    if (edit(command).ok) announce(t('done', { count }));
+    void runLongEdit(workspace, {
+      job: 'command',
+      input: { topology: index.topology, command },
+      planHere: () => command,
+      apply: (planned) => {
+        if (edit(planned).ok) announce(t('done', { count }));
+      },
+    });
     close();
   };
   return (
