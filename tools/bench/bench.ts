@@ -9,6 +9,7 @@
  *
  * `lists` compares a list of 190 rows with one of 1,900, and also runs after the figures.
  * `growth [TEXT]` times every command at 200 and 2,000 hosts, or those whose name contains TEXT.
+ * `actions [TEXT]` does the same for the designer's actions that touch every host.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -17,6 +18,7 @@ import path from 'node:path';
 import { build } from 'vite';
 import { benchSummary, buildBothPages, measurePanels, measureTyping } from './bench-summary.ts';
 import { ROOT, runBenchmark, printedTable } from './bench-tools.ts';
+import type { ActionFigures } from './canvas/actions.ts';
 import { findBrowser } from '../check/browser.ts';
 import { which } from '../check/tools.ts';
 
@@ -190,6 +192,21 @@ async function panels() {
   ]);
 }
 
+async function actions(): Promise<void> {
+  await build({ root: ROOT, logLevel: 'warn' });
+  const figures: ActionFigures[] = JSON.parse(
+    runBenchmark('actions.js', [browserPath(), ...process.argv.slice(3)], 15),
+  );
+  console.log('Milliseconds. total: on the clock. The others are processor time.\n');
+  printedTable([
+    ['', 'hosts', 'total', 'main thread', 'longest task', 'workers'],
+    ...figures.map(({ step, hosts, total, mainThread, longestTask, workers }) => [
+      step,
+      ...[hosts, total, mainThread, longestTask, workers].map((each) => each.toFixed(0)),
+    ]),
+  ]);
+}
+
 async function typing() {
   await buildBothPages();
   console.log('Milliseconds of the main thread. type: for each letter, the commit included.\n');
@@ -206,7 +223,7 @@ async function typing() {
 }
 
 const [part] = process.argv.slice(2);
-const details = { analysis, growth, lists, rules, panels, typing };
+const details = { actions, analysis, growth, lists, rules, panels, typing };
 if (part !== undefined && part !== '--update' && !Object.hasOwn(details, part)) {
   console.error(`npm run bench -- [--update | ${Object.keys(details).join(' | ')}]`);
   process.exit(2);

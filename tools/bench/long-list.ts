@@ -29,7 +29,7 @@ const timeOfCommand = (input: string): number =>
 const site = await serveBuiltPage('dist');
 const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
 
-/** The time of the main thread from the paste until the preview has its button. */
+/** The time of the page and its workers from the paste until the preview has its button. */
 async function timeOfPaste(list: string): Promise<number> {
   const page = await browser.newPage({
     locale: 'en',
@@ -42,14 +42,14 @@ async function timeOfPaste(list: string): Promise<number> {
   await page.evaluate((text) => navigator.clipboard.writeText(text), list);
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable');
-  const threadTime = async (): Promise<number> => {
+  const processTime = async (): Promise<number> => {
     const { metrics } = await session.send('Performance.getMetrics');
-    return metrics.find(({ name }) => name === 'ThreadTime')!.value * 1000;
+    return metrics.find(({ name }) => name === 'ProcessTime')!.value * 1000;
   };
-  const start = await threadTime();
+  const start = await processTime();
   await page.keyboard.press('ControlOrMeta+v');
   await page.getByRole('button', { name: /^Apply [\d,]+ rows$/ }).waitFor({ timeout: 120_000 });
-  const time = (await threadTime()) - start;
+  const time = (await processTime()) - start;
   await page.close();
   return time;
 }
