@@ -5,15 +5,15 @@ import { namedBy } from '../../support/labels.ts';
 test('a long list is read in a worker, and only its latest text is applied', async ({
   designer,
 }) => {
-  const dialog = designer.page.getByRole('dialog');
+  const { page } = designer;
+  const dialog = page.getByRole('dialog');
   const count = mostHostsWithoutWorker + 10;
   const rows = Array.from({ length: count }, (_, at) => `n${at},${at < 3 ? 'master' : 'worker'}`);
   const list = ['name,role', ...rows].join('\n');
-  await designer.runCommand('paste-rows');
-  const text = dialog.locator('textarea');
-  await text.fill(list);
+  await designer.dropFiles({ name: 'hosts.csv', content: list });
   await expect(dialog.getByRole('button', namedBy('hosts:paste.apply', { count }))).toBeEnabled();
-  await text.fill(`${list}\nlast,worker`);
+  await dialog.locator('textarea').press('ControlOrMeta+End');
+  await page.keyboard.insertText('\nlast,worker');
   await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: count + 1 })).click();
   await expect(dialog).toHaveCount(0);
   expect((await designer.topology()).hosts).toHaveLength(count + 1);

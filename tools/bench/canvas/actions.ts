@@ -60,8 +60,8 @@ const cases: Readonly<Record<string, (bench: Bench) => Promise<void>>> = {
       await apply.waitFor();
     });
     await dialog(page).locator('textarea').press('ControlOrMeta+End');
-    await time('paste: type a row', async () => {
-      await page.keyboard.type('w,worker', { delay: 150 });
+    await time('paste: type 5 letters', async () => {
+      await page.keyboard.type('north', { delay: 150 });
       await apply.waitFor();
     });
     await time('paste: apply', async () => {
