@@ -168,7 +168,9 @@ async function lists() {
 
 async function growth() {
   await buildCli();
-  process.stdout.write(runBenchmark('growth.js', process.argv.slice(3), 30));
+  const words = [path.join(ROOT, 'dist-bench/growth.js'), ...process.argv.slice(3)];
+  const options = { cwd: ROOT, stdio: 'inherit', timeout: 30 * MINUTES } as const;
+  process.exitCode = spawnSync(process.execPath, words, options).status ?? 1;
 }
 
 function browserPath() {
