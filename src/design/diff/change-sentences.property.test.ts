@@ -57,8 +57,8 @@ it('describes changes for people with a verb, and without stored fields', async 
       ...describeDiff(diffTopologies(before, after), before, after).flatMap((each) => each.details),
     ];
     const text = [...sentences, renderMessage(verbatim(others), 'en')].join('\n');
-    // A program's flag, such as `--name=value`, is what the user has typed.
-    const assigned = text.match(/(?<![\w-])[a-z]\w*(?==)/gi) ?? [];
+    // Flags and feature gates keep the syntax of Kubernetes: `--name=value`, `Gate=true`.
+    const assigned = text.match(/(?<![\w-])[a-z]\w*(?==)/g) ?? [];
     const stored = new Set(keysOf([before, after]));
     // The generators also put `host=` into names and descriptions.
     const typed = JSON.stringify([before, after]);

@@ -71,6 +71,8 @@ export function describeEntry(field: string, entry: unknown, index: TopologyInde
       const text = Object.hasOwn(known, fact) ? known[fact] : undefined;
       return text === undefined ? fact : message(text, { name: name(element) });
     }
+    case 'featureGates':
+      return Object.entries(entry).map(([gate, isOn]) => `${gate}=${String(isOn)}`);
     case 'goal':
       return describeGoal(entry as NonNullable<Topology['checks']['goal']>);
   }
@@ -78,7 +80,7 @@ export function describeEntry(field: string, entry: unknown, index: TopologyInde
   if ('name' in entry && 'value' in entry)
     return `--${String(entry['name'])}=${String(entry['value'])}`;
   if ('name' in entry) return String(entry['name']);
-  // The other objects are maps whose keys the user chooses from, such as feature gates.
+  // The other objects are maps whose keys the user chooses from, such as the options of a diagram.
   return Object.entries(entry).map(([key, value]) =>
     message(texts.pair, { name: key, value: describeEntry('', value, index) }),
   );

@@ -221,7 +221,7 @@ it('describes flags and round-trip times without the syntax of JSON', () => {
   const lines = describeDiff(diffTopologies(before, after), before, after).map((each) =>
     renderMessage(oneLineChangeText(each), 'en'),
   );
-  expect(lines.join('\n')).toMatch(/none → pre-vote=false$/m);
+  expect(lines.join('\n')).toMatch(/none → --pre-vote=false$/m);
   expect(lines.join('\n')).toContain(`→ ${one!.name} – ${other!.name} 1 ms`);
   expect(lines.join('\n')).toContain('→ Some=false');
 });
