@@ -36,7 +36,7 @@ it('extracts every text of every rule', () => {
     title,
     why,
     remedy,
-    ...('en' in says ? [says] : Object.values(says)),
+    ...Object.values(says),
     ...Object.values(remedies ?? {}),
   ]);
   expect(texts.length).toBeGreaterThan(rules.length);
