@@ -3,6 +3,7 @@ import { runCommands } from '../../../testing/edits/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { renderMessage } from '../../model/message.ts';
+import { withDesignName } from '../../model/with-design-name.ts';
 import type { Topology } from '../../model/topology.ts';
 import { changedClusterWord, planReplaceWord } from './replace-word.ts';
 
@@ -67,3 +68,55 @@ it('replaces a word with digits, but not the start of a longer number', () => {
   expect(afterReplacing('dc1')).toEqual(['s3://x/dc12/k8s01']);
   expect(afterReplacing('.*')).toEqual([]);
 });
+
+it('offers the replacement in a copy of an existing cluster, and says that it still counts as one', () => {
+  const before = production();
+  before.checks.running = true;
+  const after = runCommands(before, { type: 'rename', id: 'host-m1', name: 'stg-master-1' });
+  expect(changedClusterWord(before, after)).toEqual({ from: 'prd', to: 'stg' });
+  expect(renderMessage(toStaging(after).unchanged.at(-1)!, 'en')).toContain('existing cluster');
+});
+
+it.each([
+  ['nl-prd (copy)', 'nl-stg'],
+  ['nl-prd（副本 2）', 'nl-stg'],
+  ['Shop PRD (copy 2)', 'Shop STG'],
+  ['Prd in Delft', 'Stg in Delft'],
+  ['Production (copy)', 'Production (copy)'],
+])('renames the design %s to %s, or says that its name stays', (name, expected) => {
+  const design = withDesignName(production(), name);
+  const { command, unchanged } = toStaging(design);
+  expect(runCommands(design, command).metadata.name).toBe(expected);
+  expect(renderMessage(unchanged[0]!, 'en').includes('design name')).toBe(name === expected);
+});
+
+it('lists a certificate name and a note under their fields', () => {
+  const design = production();
+  design.cluster.kubeadm = { ClusterConfiguration: { apiServer: { certSANs: ['api.prd.test'] } } };
+  design.notes = [{ id: 'n', text: 'Ask the prd team' }];
+  const rows = toStaging(design).changes.map(
+    ({ kind, after }) => `${renderMessage(kind, 'en')}: ${after}`,
+  );
+  expect(rows).toEqual(
+    expect.arrayContaining([
+      expect.stringMatching(/kubeadm.*: api\.stg\.test$/),
+      'Note: Ask the stg team',
+      'Host: stg-master-1',
+      'Device: f5-stg01',
+    ]),
+  );
+});
+
+it.each(['db', 'k8s', 'example', 'oidc', 'stacked', 'm1', 'api'])(
+  'does not take “%s” in an address, a fixed domain, a flag name, a choice or an ID for a name',
+  (from) => {
+    const design = topology().stacked(1).build();
+    design.hosts[0]!.addresses = ['2001:db8::1'];
+    design.cluster.imageRegistry = 'registry.k8s.io';
+    design.cluster.endpoint = 'a.example.internal';
+    design.cluster.apiServerOptions = [{ name: 'oidc-client-id', value: 'a' }];
+    design.checks.waivers = [{ rule: 'api/version', severity: 'off', reason: 'Lab' }];
+    design.scenarios = [{ id: 's', name: 'A', steps: [{ action: 'fail', targets: ['m1'] }] }];
+    expect(planReplaceWord(indexTopology(design), { from, to: 'x' }).changes).toEqual([]);
+  },
+);

@@ -29,7 +29,7 @@ const texts = {
 /** Lists the values in which one word would be replaced, and replaces it in one undo step. */
 export function ReplaceDialog(): ReactNode {
   const t = useTexts(texts);
-  const { say, pick } = useText();
+  const { say } = useText();
   const set = useSession((state) => state.set);
   const { from = '', to = '' } = useSession(({ dialog }) => dialogData(dialog, 'replace')) ?? {};
   const index = useTopologyIndex();
@@ -82,7 +82,7 @@ export function ReplaceDialog(): ReactNode {
           {changes.map(({ kind, before, after }, at) => (
             // oxlint-disable-next-line react/no-array-index-key -- two values can be equal
             <tr key={at}>
-              <th scope="row">{pick(kind)}</th>
+              <th scope="row">{say(kind)}</th>
               <td>{before}</td>
               <td>{after}</td>
             </tr>
