@@ -21,8 +21,8 @@ it('leaves out the texts that a page does not need at its start', () => {
 });
 
 it('has the titles of the templates, which the start page shows before other texts arrive', () => {
-  const { title, shortTitle = title } = templateById('external-5-5-3-zones')!;
-  expect(load(`${file}?for=app/main.tsx`)).toContain(shortTitle.en);
+  const { title } = templateById('external-5-5-3-zones')!;
+  expect(load(`${file}?for=app/main.tsx`)).toContain(title.en);
 });
 
 it('leaves other files as they are', () => {

@@ -130,8 +130,9 @@ describe('a list over a template', () => {
     const before = each.build();
     const after = (name: string) =>
       pasteListOver(withDesignName(before, name), threeSites).metadata;
-    const { title, shortTitle = title } = each;
-    for (const name of [before.metadata.name, title.en, shortTitle.en, inLanguage(title, 'zh')])
+    const { title } = each;
+    const former = 'Three stacked masters in three zones';
+    for (const name of [before.metadata.name, title.en, former, inLanguage(title, 'zh')])
       expect(after(name)).toEqual(blankTopology().metadata);
     expect(after('prod').name).toBe('prod');
   });

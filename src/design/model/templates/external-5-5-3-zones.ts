@@ -17,8 +17,7 @@ const spread = [
 
 export const externalFive: Template = {
   id: 'external-5-5-3-zones',
-  title: { en: 'Five masters, five external etcd members, three zones' },
-  shortTitle: { en: 'External etcd, three zones' },
+  title: { en: 'External etcd, three zones' },
   description: {
     en: 'Masters and etcd scale independently: five of each in three zones, for large clusters.',
   },

@@ -6,8 +6,6 @@ export interface Template {
   /** Id for `--template`, and the file name without `.ts`. */
   readonly id: string;
   readonly title: Localized;
-  /** A shorter title for the template's tile on the start page. */
-  readonly shortTitle?: Localized;
   readonly description: Localized;
   /** What a bad example demonstrates. Absent for other templates. */
   readonly teaches?: Localized;

@@ -41,7 +41,7 @@ function TemplateTile({ starter }: { starter: (typeof starters)[number] }): Reac
   const template = templateById(starter);
   const topology = useMemo(() => template?.build(), [template]);
   if (template === undefined || topology === undefined) return null;
-  const title = pick(template.shortTitle ?? template.title);
+  const title = pick(template.title);
   return (
     <li>
       <button
