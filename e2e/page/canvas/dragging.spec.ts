@@ -149,7 +149,9 @@ test('several shapes go into another zone together', async ({ unopened: designer
   await expect(canvas.shapes('host')).toHaveCount(hosts.length + 2);
 });
 
-test('a host that is dropped on the palette stays where it was', async ({ unopened: designer }) => {
+test('a host that is dropped on the palette or the top bar stays where it was', async ({
+  unopened: designer,
+}) => {
   const { page, canvas } = designer;
   await designer.startFrom('stacked-3-zones');
   const before = await designer.topology();
@@ -158,5 +160,30 @@ test('a host that is dropped on the palette stays where it was', async ({ unopen
   const { x, y, width, height } = (await page.locator('[data-palette]').boundingBox())!;
   await page.mouse.move(x + width - 8, y + height / 2, { steps: 8 });
   await page.mouse.up();
+  await canvas.shape('host', 'worker-1').hover();
+  await page.mouse.down();
+  await page.mouse.move(500, 20, { steps: 8 });
+  await page.mouse.up();
   expect(await designer.topology()).toEqual(before);
+});
+
+test('a drag from next to a zone selects hosts, and moves no hidden region', async ({
+  unopened: designer,
+}) => {
+  const { page, canvas } = designer;
+  await designer.startFrom('stacked-3-zones');
+  const before = await designer.topology();
+  await canvas.shape('host', 'worker-1').hover();
+  const zone = (await canvas.shape('zone', 'zone-a').boundingBox())!;
+  const last = (await canvas.shape('host', 'worker-3').boundingBox())!;
+  await page.mouse.move(zone.x - 6, last.y - 4);
+  await page.mouse.down();
+  await page.mouse.move(last.x + last.width + 4, last.y + last.height + 4, { steps: 8 });
+  await page.mouse.up();
+  const selected = canvas.root.getByRole('treeitem', { selected: true });
+  await expect(selected).toHaveText([/worker-1/, /worker-2/, /worker-3/]);
+  expect(await designer.topology()).toEqual(before);
+  await page.keyboard.press('Escape');
+  await canvas.root.getByText('region-1', { exact: true }).click();
+  await expect(selected).toHaveText([/region-1/]);
 });

@@ -48,7 +48,7 @@ export interface ShapeDrag {
 
 /**
  * Handles dragging of shapes. In their row, the others make room. Escape, or a release on the
- * palette, cancels. Alt leaves the originals and drops copies.
+ * palette or outside the canvas, cancels. Alt leaves the originals and drops copies.
  */
 export function useShapeDrag(
   scene: Scene,
@@ -72,7 +72,7 @@ export function useShapeDrag(
     latest.current = scene;
   });
   const lifted = useRef<Lifted | undefined>(undefined);
-  const palette = useRef<DOMRect | undefined>(undefined);
+  const areas = useRef<Partial<Record<'canvas' | 'palette', DOMRect | undefined>>>({});
 
   /** Shows the dragged shapes at their new positions. */
   const show = useCallback(
@@ -111,7 +111,10 @@ export function useShapeDrag(
   const onDragStart = useCallback<OnNodeDrag<CanvasNode>>(() => {
     const given = new AbortController();
     escape.current = given;
-    palette.current = document.querySelector('[data-palette]')?.getBoundingClientRect();
+    areas.current = {
+      canvas: flow.optionsStore.getState().domNode?.getBoundingClientRect(),
+      palette: document.querySelector('[data-palette]')?.getBoundingClientRect(),
+    };
     const cancel = (): void => {
       given.abort();
       putDown();
@@ -127,7 +130,7 @@ export function useShapeDrag(
     addEventListener('keydown', onKeyDown, options);
     // A second finger begins a pinch. React Flow then ends the drag without calling `onDrop`.
     addEventListener('touchstart', cancel, options);
-  }, [putDown]);
+  }, [putDown, flow]);
 
   const commandFor = useCallback(
     ({ altKey }: { altKey: boolean }) =>
@@ -148,9 +151,11 @@ export function useShapeDrag(
         { x: parentOrigin(each).x + each.position.x, y: parentOrigin(each).y + each.position.y },
       ]);
       const { isOnGrip } = ui.getState();
-      moved.current = isInside(palette.current, pointer)
-        ? []
-        : movedShapes(index, layout, node.id, new Map(corners), at, isOnGrip);
+      const { canvas, palette } = areas.current;
+      const isOnCanvas = isInside(canvas, pointer) && !isInside(palette, pointer);
+      moved.current = isOnCanvas
+        ? movedShapes(index, layout, node.id, new Map(corners), at, isOnGrip)
+        : [];
       const change = event.altKey ? undefined : moveCommand(index, layout, moved.current);
       const now = JSON.stringify(change ?? null);
       if (now !== order.current) {
