@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import { act, useState, type ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import { expect, it } from 'vitest';
 import { emptyTopology, type ProgramOption } from '../../../design/model/topology.ts';
 import { click, enterText, type Mounted } from '../../ui/testing/mount.ts';
@@ -41,13 +41,20 @@ it('stores a new flag once it has a name, and keeps the focus', () => {
   click(findButton(shown, 'Add flag'));
   expect(stored).toEqual([]);
   const input = shown.get('input');
-  act(() => input.focus());
+  expect(document.activeElement).toBe(input);
   enterText(input, '--s');
   enterText(shown.get('input'), 'snapshot-count');
   expect(stored).toEqual([{ name: 'snapshot-count', value: '' }]);
   expect(document.activeElement).toBe(input);
   enterText(shown.all('input')[1]!, '10000');
   expect(stored).toEqual([{ name: 'snapshot-count', value: '10000' }]);
+});
+
+it('splits a flag that is typed as on a command line', () => {
+  const shown = renderOptions([]);
+  click(findButton(shown, 'Add flag'));
+  enterText(shown.get('input'), '--runtime-config=api/all=true');
+  expect(stored).toEqual([{ name: 'runtime-config', value: 'api/all=true' }]);
 });
 
 it('explains the format of a name, and refuses others', () => {

@@ -31,10 +31,10 @@ export function ProgramOptions(props: ProgramOptionsProps): ReactElement {
   const rows = adding ? [...value, { name: '', value: '' }] : value;
   const keys = useRowKeys(rows);
   const change = (at: number, next: ProgramOption): WriteResult => {
-    // Remove the dashes of flags pasted from a command line.
-    const name = next.name.replace(/^-+/, '');
-    if (!/^[a-z][a-z0-9-]*$/.test(name)) return notAName;
-    const problem = write(value.toSpliced(at, 1, { ...next, name }));
+    // Also takes `--name=value`, as pasted from a command line.
+    const [, name, text = next.value] = /^-*([a-z][a-z0-9-]*)(?:=(.*))?$/.exec(next.name) ?? [];
+    if (name === undefined) return notAName;
+    const problem = write(value.toSpliced(at, 1, { ...next, name, value: text }));
     if (problem === undefined && at === value.length) setAdding(false);
     return problem;
   };
@@ -52,6 +52,8 @@ export function ProgramOptions(props: ProgramOptionsProps): ReactElement {
             <TextProperty
               label={t('fields.optionName')}
               mono
+              // oxlint-disable-next-line jsx-a11y/no-autofocus -- the user has just added this row
+              autoFocus={at === value.length}
               value={option.name}
               write={(name) => change(at, { ...option, name })}
             />
