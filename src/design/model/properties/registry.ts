@@ -77,6 +77,24 @@ export function propertyOf(owner: string, name: string): Property | undefined {
   return table !== undefined && Object.hasOwn(table.rows, name) ? table.rows[name] : undefined;
 }
 
+/**
+ * The properties to show for `elements`: those whose `when` condition all of them meet. An `own`
+ * property is shown only for a single element.
+ */
+export function visibleProperties(
+  owner: PropertyOwner,
+  elements: readonly Readonly<Record<string, unknown>>[],
+): readonly (readonly [string, Property])[] {
+  const rows: Readonly<Record<string, Property>> = properties[owner].rows;
+  return Object.entries(rows).filter(
+    ([, { when = {}, own }]) =>
+      (elements.length === 1 || own !== true) &&
+      elements.every((each) =>
+        Object.entries(when).every(([name, value]) => [value].flat().includes(each[name])),
+      ),
+  );
+}
+
 export function translateLabel(words: Words, language: Language): string {
   return typeof words === 'string' ? words : inLanguage(words, language);
 }

@@ -4,7 +4,7 @@ import { installers } from '../../../design/model/control-plane/installer.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { rules } from '../../../verdict/diagnostics/registry.ts';
 import { findSettings } from '../../platform/search/find-settings.ts';
-import { choiceEntries, findPlaces, ruleEntries } from './find-places.ts';
+import { choiceEntries, fieldEntries, findPlaces, ruleEntries } from './find-places.ts';
 
 const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 const choices = choiceEntries(indexTopology(design));
@@ -18,6 +18,14 @@ it.each([
   ['kube-vip', { to: 'front' }],
 ])('finds where “%s” is chosen', (query, place) => {
   expect(findPlaces(choices, query, 'en')[0]?.place).toMatchObject(place);
+});
+
+it.each([
+  ['heartbeat interval', design.etcdClusters[0]?.id, 'heartbeatInterval'],
+  ['max connections', 'lb1', 'maxConnections'],
+])('finds the inspector’s field “%s” once', (query, element, name) => {
+  const found = findPlaces(fieldEntries(indexTopology(design)), query, 'en');
+  expect(found.map(({ place }) => place)).toMatchObject([{ element, field: { name } }]);
 });
 
 it('lists every installer, and no id twice', () => {

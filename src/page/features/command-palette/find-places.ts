@@ -1,6 +1,7 @@
 /** Finds the places where a choice is made or a rule is explained, from the tables that define them. */
 import { frontKinds, type FrontKind } from '../../../design/commands/layers/front.ts';
 import { loadBalancingTitle } from '../../../design/commands/layers/front-names.ts';
+import { cardNameOf } from '../../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import {
   inLanguage,
@@ -12,12 +13,15 @@ import {
 import { proxyChoices } from '../../../design/model/properties/components.ts';
 import {
   properties,
+  propertyOwnerOf,
   translateLabel,
+  visibleProperties,
   type Property,
   type PropertyOwner,
   type Words,
 } from '../../../design/model/properties/registry.ts';
 import { settingsIn, type SettingField } from '../../../design/model/properties/setting-fields.ts';
+import { elementCollections } from '../../../design/model/topology.ts';
 import type { Rule } from '../../../verdict/diagnostics/rule.ts';
 import { fuzzyMatch, type TextRange } from '../../platform/search/fuzzy.ts';
 import { withSynonyms } from '../../platform/search/synonyms.ts';
@@ -99,6 +103,28 @@ export function choiceEntries(index: TopologyIndex): readonly PlaceEntry[] {
       detail: (language) => inLanguage(apiEndpoint, language),
     })),
   ];
+}
+
+/** The fields of the inspector. Each leads to the first element that has it. */
+export function fieldEntries(index: TopologyIndex): readonly PlaceEntry[] {
+  const entries = new Map<string, PlaceEntry>();
+  for (const collection of elementCollections.filter((each) => each !== 'links')) {
+    for (const element of index.topology[collection]) {
+      const part = propertyOwnerOf(collection, element);
+      for (const [name, { label, control, own }] of visibleProperties(part, [element])) {
+        const id = `field:${part}.${name}`;
+        // A name or an address is found by its element.
+        if (entries.has(id) || control === 'none' || own) continue;
+        entries.set(id, {
+          id,
+          place: { to: 'inspector', element: element.id, field: { part, name } },
+          label: (language) => translateLabel(label, language),
+          detail: () => cardNameOf(index, element.id),
+        });
+      }
+    }
+  }
+  return [...entries.values()];
 }
 
 /** The only panel without an action, because it exists only after an import. */

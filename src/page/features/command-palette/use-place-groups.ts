@@ -1,4 +1,4 @@
-import { BookOpen, FileInput, ListChecks } from 'lucide-react';
+import { BookOpen, FileInput, ListChecks, SlidersHorizontal } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { actionTexts } from '../../platform/react/action-texts.ts';
 import { useActions, whyDisabled } from '../../platform/react/actions.tsx';
@@ -15,6 +15,7 @@ import type { SessionStore } from '../../store/session-store.ts';
 import type { SearchListGroup, SearchListItem } from '../../ui/search-list.tsx';
 import {
   choiceEntries,
+  fieldEntries,
   findPlaces,
   importPanelEntry,
   ruleEntries,
@@ -45,7 +46,7 @@ function goToPlace(session: SessionStore, place: PlaceToOpen): void {
   set({ askedSetting: place.field });
 }
 
-/** The choices, rules and further panels that match `query`, as groups of the list. */
+/** The choices, fields, rules and further panels that match `query`, as groups of the list. */
 export function usePlaceGroups(query: string): readonly PlaceGroup[] {
   const t = useTexts(texts);
   const groupText = useTexts(actionTexts);
@@ -68,6 +69,7 @@ export function usePlaceGroups(query: string): readonly PlaceGroup[] {
   const sources = [
     ['choices', t('choices'), ListChecks, 0.95, choiceEntries(index)],
     ['import', groupText('actionGroups.panels'), FileInput, 0.8, isImported && [importPanelEntry]],
+    ['fields', t('fields'), SlidersHorizontal, 0.6, fieldEntries(index)],
     ['rules', t('rules'), BookOpen, 0.45, rules],
   ] as const;
   return sources.flatMap(([id, label, icon, weight, entries]) => {

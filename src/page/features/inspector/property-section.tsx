@@ -9,6 +9,7 @@ import {
   propertyValueType,
   type PropertyGroup,
   type Property,
+  visibleProperties,
 } from '../../../design/model/properties/registry.ts';
 import { useSession, useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -17,7 +18,7 @@ import { ShownAsWord } from './fields.tsx';
 import styles from './inspector.module.css';
 import { Section } from './parts.tsx';
 import { gibibyte, specialControls } from './special-controls.tsx';
-import { commonValue, visibleProperties, type FormSubject } from './subject.ts';
+import { commonValue, type FormSubject } from './subject.ts';
 import { texts } from './texts.ts';
 
 /**

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { renderMessage } from '../../../design/model/message.ts';
-import { visibleProperties, propertyValueError } from './subject.ts';
+import { visibleProperties } from '../../../design/model/properties/registry.ts';
+import { propertyValueError } from './subject.ts';
 
 describe('propertyValueError', () => {
   it('refuses invalid values and names the limit', () => {

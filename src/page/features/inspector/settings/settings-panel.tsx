@@ -9,6 +9,7 @@ import {
   properties,
   translateLabel,
   propertyValueLabel,
+  visibleProperties,
 } from '../../../../design/model/properties/registry.ts';
 import { emptyTopology } from '../../../../design/model/topology.ts';
 import { findSettings } from '../../../platform/search/find-settings.ts';
@@ -25,7 +26,7 @@ import { SearchField } from '../../../ui/search-field.tsx';
 import { elementDiagnostics } from '../element-diagnostics.ts';
 import { Section } from '../parts.tsx';
 import { PropertyField } from '../property-section.tsx';
-import { visibleProperties, useSettingsSubject, type FormSubject } from '../subject.ts';
+import { useSettingsSubject, type FormSubject } from '../subject.ts';
 import { useFocusRequestedSetting } from '../use-focus-requested-setting.ts';
 import { settingGroups, settingFolds, type SettingKey } from './layout.ts';
 import styles from './settings.module.css';
