@@ -88,3 +88,13 @@ it('names a host that keeps its address in an empty routed site, unless the move
     ['master-2 keeps 10.2.0.5, which may not work in zone-c.', undefined, 'Undo'],
   ]);
 });
+
+it('closes the error about a file when a later one opens, but not when one of the same drop does', () => {
+  const { store, session, texts } = start();
+  session.notify('error', message({ en: 'Refused.' }));
+  store.open('second', topology().stacked(3).build());
+  expect(texts()).toHaveLength(1);
+  dispatchEvent(new Event('drop'));
+  store.open('third', topology().stacked(5).build());
+  expect(texts()).toEqual([]);
+});
