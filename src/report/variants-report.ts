@@ -40,7 +40,11 @@ export function variantsReport(
     notes.map(({ name, cells }) =>
       groupBlock(
         name,
-        listBlock(cells.flatMap(({ text }, at) => (text ? withLabel(titles[at]!, text) : []))),
+        listBlock(
+          cells.flatMap(({ text }, at) =>
+            text.split('\n').flatMap((line) => (line ? withLabel(titles[at]!, line) : [])),
+          ),
+        ),
       ),
     ),
     paragraph(caveat),

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { containsPoint, rectsOverlap } from '../../design/layout/rect.ts';
+import { boundsOf, containsPoint, rectsOverlap } from '../../design/layout/rect.ts';
 import { notesInDesign } from '../../design/model/notes.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { svgMarkup } from '../../format/svg-element.ts';
@@ -101,4 +101,25 @@ it.each(['host-lb1', 'host-lb2'])('puts a note beside %s if there is room', (on)
     notes: [{ id: 'n', text: 'Run by the network team', on }],
   });
   expect(rectsOverlap(notes[0]!.rect, { ...areas.get(on)!, x: 0, width: Infinity })).toBe(true);
+});
+
+it.each(noted.hosts)('leads the line of a note on $name past the names of locations', ({ id }) => {
+  const failureDomains = noted.failureDomains.map((each) => ({
+    ...each,
+    name: `Data centre ${each.name}`,
+  }));
+  const { notes, picture } = draw({
+    ...noted,
+    failureDomains,
+    notes: [{ id: 'a', text: 'On loan until the end of May, says the supplier', on: id }],
+  });
+  const names = pictureBoundingBoxes(picture)
+    .texts.filter(({ text }) => text.startsWith('Data'))
+    .map(({ area: [x, y, right, bottom] }) => ({ x, y, width: right - x, height: bottom - y }));
+  const { leader } = notes.at(-1)!;
+  const lines = leader
+    .slice(1)
+    .map((to, at) => boundsOf([leader[at]!, to].map((each) => ({ ...each, width: 1, height: 1 }))));
+  expect(names).toHaveLength(3);
+  expect(names.filter((name) => lines.some((line) => rectsOverlap(line, name)))).toEqual([]);
 });

@@ -118,12 +118,24 @@ export function drawLocationFrames(
   if (widthOf(region, { size: 11 }) < margin - 12) {
     sheet.drawText('labels', region, edge, (columns[0]?.box.y ?? 0) + 17, muted, { size: 11 });
   }
+  const drawName = (
+    line: string,
+    x: number,
+    y: number,
+    fill: string,
+    style: TextStyle & { anchor?: 'middle' },
+  ): void => {
+    sheet.drawText('labels', line, x, y, fill, style);
+    const width = widthOf(line, style);
+    const left = style.anchor === 'middle' ? x - width / 2 : x;
+    sheet.locationNames.push({ x: left, y: y - style.size, width, height: style.size });
+  };
   const names = regionTitleLines(sheet, table, regions);
   for (const [id, box] of regions) {
     sheet.drawElementBox('places', [id], box, 10, ground, frame);
     const [x, y] = [box.x + box.width / 2, box.y + box.height - room.region.foot + 18];
     for (const [at, [line, style]] of (names.get(id) ?? []).entries()) {
-      sheet.drawText('labels', line, x, y + 14 * at, text, { ...style, anchor: 'middle' });
+      drawName(line, x, y + 14 * at, text, { ...style, anchor: 'middle' });
     }
   }
   for (const column of columns) {
@@ -136,7 +148,7 @@ export function drawLocationFrames(
     const y = (hasNamesAtTop ? box.y : bottomOf(column) - room.place.foot) + 19;
     for (const [at, [line, style]] of columnTitleLines(column).entries()) {
       const fill = isBad ? bad : muted;
-      sheet.drawText('labels', line, box.x + indentOf(column), y + 14 * at, fill, style);
+      drawName(line, box.x + indentOf(column), y + 14 * at, fill, style);
     }
   }
   for (const inner of columns.flatMap((column) => column.inner)) {
@@ -146,7 +158,7 @@ export function drawLocationFrames(
     });
     const y = bottomOf(inner) - room.inner.foot + 16;
     for (const [at, [line, style]] of innerFrameTitleLines(inner).entries()) {
-      sheet.drawText('labels', line, box.x + innerPadding, y + 13 * at, down ? bad : muted, style);
+      drawName(line, box.x + innerPadding, y + 13 * at, down ? bad : muted, style);
     }
   }
 }

@@ -77,6 +77,8 @@ export class PictureSheet {
   };
   /** Where each element is drawn, by its id. */
   readonly areas = new Map<string, Readonly<PictureBox>>();
+  /** Where the names of locations are drawn. */
+  readonly locationNames: PictureBox[] = [];
   readonly #texts = new Map<SvgElement, PlacedText>();
   /** The boxes whose edges no text may cross, see `fitTextForAnyFont`. */
   readonly #edges: PictureBox[] = [];

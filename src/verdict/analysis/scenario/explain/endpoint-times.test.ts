@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
-import { renderMessage } from '../../../../design/model/message.ts';
+import { renderMessage, verbatim } from '../../../../design/model/message.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { explainScenario } from '../explain-scenario.ts';
-import { failureHeadlineOf } from '../tell-failure.ts';
+import { describeUncertainRecovery, failureHeadlineOf } from '../tell-failure.ts';
 import { failureTimelineOf } from '../timeline.ts';
 
 function effectText(design: Topology, ...failed: string[]): string {
@@ -52,6 +52,13 @@ it('asks for the takeover before the moment at which all requests work', () => {
     { isOpen: true, asks: 'f5' },
     { isOpen: true, after: 45 },
   ]);
+});
+
+it('joins several unknown times with “and”', () => {
+  const plus = ['the detection', 'the takeover'].map((each) => verbatim(each));
+  expect(renderMessage(describeUncertainRecovery({ seconds: 45, plus })!, 'en')).toBe(
+    'up to 45 s, plus the detection and the takeover',
+  );
 });
 
 it('counts its health check if only an API server stops', () => {
