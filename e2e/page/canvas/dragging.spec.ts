@@ -1,3 +1,5 @@
+import { templateById } from '../../../src/design/model/templates/registry.ts';
+import { withOneRegion } from '../../../src/testing/designs/one-region.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, wholeLabel } from '../../support/labels.ts';
 
@@ -171,7 +173,10 @@ test('a drag from next to a zone selects hosts, and moves no hidden region', asy
   unopened: designer,
 }) => {
   const { page, canvas } = designer;
+  const design = withOneRegion(templateById('stacked-3-zones')!.build());
   await designer.startFrom('stacked-3-zones');
+  await designer.openFiles({ name: 'region.topology.json', content: JSON.stringify(design) });
+  await expect(canvas.shapes('region')).toHaveCount(1);
   const before = await designer.topology();
   await canvas.shape('host', 'worker-1').hover();
   const zone = (await canvas.shape('zone', 'zone-a').boundingBox())!;
