@@ -62,7 +62,7 @@ it('exports no file of a staging copy that has the name of production', async ()
 });
 
 it('finds that name in the exported files of production', async () => {
-  const [design] = await fc.sample(smallDesign, 1);
+  const [design] = await fc.sample(smallDesign, { numRuns: 1 });
   expect(linesWithWord(asProduction(design!)).join('\n')).toContain('api.prd.shop.lan');
 });
 
