@@ -33,7 +33,9 @@ describe('a direct endpoint', () => {
     'has the verdict and the problems of a proxy on each node with %s',
     (installer) => {
       const [direct, proxy] = [withFront(installer, 'direct'), withFront(installer, 'node-proxy')];
-      expect(verdictOf(direct)).toMatch(/^Survives the loss of any one host or zone \(nodes fail over/);
+      expect(verdictOf(direct)).toMatch(
+        /^Survives the loss of any one host or zone \(nodes fail over/,
+      );
       expect(verdictOf(direct)).toBe(verdictOf(proxy));
       expect(problemsOf(direct)).toEqual(problemsOf(proxy));
     },
