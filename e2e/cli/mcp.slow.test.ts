@@ -203,7 +203,7 @@ describe('files', () => {
     expect(read('only/README.md')).toBe(read('same/README.md'));
     const options = { 'config-files': true };
     const refused = await agent.call('export', { file: 'a.json', to: 'a.svg', options });
-    expect(refused).toMatchObject({ isError: true, text: expect.stringContaining('a directory') });
+    expect(refused).toMatchObject({ isError: true, text: expect.stringContaining('a folder') });
   });
 
   it.each(formatNames)('writes the format %s of render', async (format) => {
