@@ -24,7 +24,7 @@ it('tells screen readers what the diagram shows', () => {
   const design = topology('Shop').loadBalancers(2).stacked(1).build();
   const text = stubRenderJob(design).diagram.text;
   expect(text).toMatch(
-    /^flowchart TD\naccTitle: Shop · Cluster\naccDescr: Fails if lb-1 is lost: .*\n/m,
+    /^flowchart TD\naccTitle: Shop · Cluster\naccDescr: 2 load balancers, 1 master, 1 etcd member\n[^]*^quorate-verdict\[.Fails if lb-1 is lost: /m,
   );
   expect(stubRenderJob(design, { language: 'zh', noTitle: true }).diagram.text).toContain(
     'accDescr: 2 台负载均衡器、1 个 master、1 个 etcd 成员\n',

@@ -19,7 +19,7 @@ it('keeps the heading of an edited text, but not its verdict', () => {
       caption: { heading: 'prod', verdict: 'Survives the loss of any one host.' },
     },
   );
-  expect(text.match(/Survives/g)).toHaveLength(2);
+  expect(text.match(/Survives/g)).toHaveLength(1);
   expect(withoutVerdict(text)).not.toContain('Survives');
   expect(withoutVerdict(text)).toContain('title: "prod · Cluster"');
 });
@@ -54,6 +54,6 @@ it('names hosts in the caption as their shapes do', () => {
   const verdict = 'Fails if master-1.corp.example is lost. Needs api.corp.example.';
   const options = { language: 'en', components: false, caption: { heading: '', verdict } } as const;
   const { text } = drawViewWithPanelOptions(indexTopology(design), 'cluster', options);
-  expect(text.match(/Fails if master-1 is lost/g)).toHaveLength(2);
+  expect(text.match(/Fails if master-1 is lost/g)).toHaveLength(1);
   expect(text).toContain('api.corp.example');
 });
