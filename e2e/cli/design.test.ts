@@ -57,7 +57,7 @@ it('says why nothing fits, and writes nothing', async () => {
   const two = ['design', '--zones', '2', '--survive', 'zone'];
   const { status, out } = await quorate([...two, '-o', 'none.topology.json']);
   expect(status).toBe(1);
-  expect(out).toMatch(/^Two zones are not enough\n\nWith two zones, one of them always holds/);
+  expect(out).toMatch(/^Two zones are not enough\n\nWith two zones, one of them always has/);
   expect(out).toContain('  Add a zone with one host\n');
   expect(existsSync(path.join(folder, 'none.topology.json'))).toBe(false);
 });

@@ -48,5 +48,5 @@ it('judges the design after the last change', async () => {
   const line = 'edit later.json --survive 2hosts --apply goal --dry-run';
   expect((await runCli(line)).status).toBe(0);
   const { status, out } = await runCli(`${line} --apply front:direct`);
-  expect([status, out]).toEqual([1, expect.stringContaining('misses its goal')]);
+  expect([status, out]).toEqual([1, expect.stringContaining('does not meet its goal')]);
 });

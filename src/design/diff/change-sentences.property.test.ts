@@ -59,7 +59,8 @@ it('describes changes for people with a verb, and without stored fields', async 
     const text = [...sentences, renderMessage(verbatim(others), 'en')].join('\n');
     // Flags and feature gates keep the syntax of Kubernetes: `--name=value`, `Gate=true`.
     const assigned = text.match(/(?<![\w-])[a-z]\w*(?==)/g) ?? [];
-    const stored = new Set(keysOf([before, after]));
+    const gates = keysOf([before, after].map(({ cluster }) => cluster.featureGates));
+    const stored = new Set(keysOf([before, after])).difference(new Set(gates));
     // The generators also put `host=` into names and descriptions.
     const typed = JSON.stringify([before, after]);
     expect(assigned.filter((word) => stored.has(word) && !typed.includes(`${word}=`))).toEqual([]);
