@@ -1,4 +1,11 @@
-import { PDFArray, PDFDict, PDFDocument, PDFName, PDFRawStream, decodePDFRawStream } from 'pdf-lib';
+import {
+  PDFArray,
+  PDFDict,
+  PDFDocument,
+  PDFName,
+  PDFRawStream,
+  decodePDFRawStream,
+} from '@cantoo/pdf-lib';
 import { expect, it } from 'vitest';
 import { hostileDesign, quickPainter } from '../../../testing/outputs/doc-job.ts';
 import { topology } from '../../../testing/topology-builder.ts';

@@ -1,5 +1,5 @@
 import { strToU8 } from 'fflate';
-import type { PDFDocument } from 'pdf-lib';
+import type { PDFDocument } from '@cantoo/pdf-lib';
 import { plainText } from '../../../format/text.ts';
 import { languageTags, type Language } from '../../../design/model/message.ts';
 import type { CarriedDesign } from '../doc-format.ts';
@@ -18,7 +18,7 @@ export async function finishPdf(
   pdf: PDFDocument,
   { title, language, carried }: PdfFacts,
 ): Promise<Uint8Array<ArrayBuffer>> {
-  const { PDFDict, PDFName, PDFString } = await import('pdf-lib');
+  const { PDFDict, PDFName, PDFString } = await import('@cantoo/pdf-lib');
   pdf.setTitle(plainText(title), { showInWindowTitleBar: true });
   pdf.setLanguage(languageTags[language]);
   if (carried !== undefined) {

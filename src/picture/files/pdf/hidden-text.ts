@@ -1,4 +1,4 @@
-import type { PDFDocument, PDFOperator, PDFPage, PDFRef } from 'pdf-lib';
+import type { PDFDocument, PDFOperator, PDFPage, PDFRef } from '@cantoo/pdf-lib';
 import { widthOf } from '../../../design/layout/text-size.ts';
 
 /** The characters that fit in one Type 3 font: one-byte codes, without 0. */
@@ -10,11 +10,11 @@ const unitsPerSize = 1_000;
  * this text makes them searchable and copyable.
  */
 export class HiddenText {
-  readonly #lib: typeof import('pdf-lib');
+  readonly #lib: typeof import('@cantoo/pdf-lib');
   readonly #pdf: PDFDocument;
   readonly #codes = new Map<string, number>();
 
-  constructor(lib: typeof import('pdf-lib'), pdf: PDFDocument) {
+  constructor(lib: typeof import('@cantoo/pdf-lib'), pdf: PDFDocument) {
     this.#lib = lib;
     this.#pdf = pdf;
   }

@@ -1,4 +1,4 @@
-import type { PDFDocument, PDFFont, PDFPage } from 'pdf-lib';
+import type { PDFDocument, PDFFont, PDFPage } from '@cantoo/pdf-lib';
 import { svgElement, type SvgElement } from '../../../format/svg-element.ts';
 import { widthOf } from '../../../design/layout/text-size.ts';
 import { HiddenText } from './hidden-text.ts';
@@ -20,7 +20,7 @@ interface Pen {
  * caller must draw them as an image.
  */
 export function addPicturePage(
-  lib: typeof import('pdf-lib'),
+  lib: typeof import('@cantoo/pdf-lib'),
   pdf: PDFDocument,
   picture: SvgElement,
   fonts: { readonly regular: PDFFont; readonly bold: PDFFont },
@@ -38,7 +38,7 @@ function numericAttribute({ attributes }: Pick<SvgElement, 'attributes'>, name: 
 }
 
 class PagePainter {
-  readonly #lib: typeof import('pdf-lib');
+  readonly #lib: typeof import('@cantoo/pdf-lib');
   readonly #page: PDFPage;
   readonly #fonts: { readonly regular: PDFFont; readonly bold: PDFFont };
   readonly #covered: ReadonlySet<number>;
@@ -46,7 +46,7 @@ class PagePainter {
   readonly #unwritten: SvgElement[] = [];
 
   constructor(
-    lib: typeof import('pdf-lib'),
+    lib: typeof import('@cantoo/pdf-lib'),
     pdf: PDFDocument,
     page: PDFPage,
     fonts: { readonly regular: PDFFont; readonly bold: PDFFont },

@@ -1,4 +1,4 @@
-import type { PDFDocument, PDFPage } from 'pdf-lib';
+import type { PDFDocument, PDFPage } from '@cantoo/pdf-lib';
 import { plainText } from '../../../format/text.ts';
 
 /**
@@ -6,7 +6,7 @@ import { plainText } from '../../../format/text.ts';
  * labels in no order (PDF 32000-1, 14.7 and 14.8).
  */
 export function tagAsFigure(
-  lib: typeof import('pdf-lib'),
+  lib: typeof import('@cantoo/pdf-lib'),
   pdf: PDFDocument,
   page: PDFPage,
   description: string,

@@ -30,14 +30,14 @@ export interface PdfJob extends PdfFacts {
  * @throws PictureError if that image cannot be drawn
  */
 export async function writePdf({ picture, scale, painter, ...facts }: PdfJob): Promise<DocFile> {
-  const [lib, { fontReader }, files] = await Promise.all([
-    import('pdf-lib'),
+  const [lib, { readFont }, files] = await Promise.all([
+    import('@cantoo/pdf-lib'),
     import('./font-reader.ts'),
     painter.fonts(),
   ]);
   // No dates: the same design gives the same bytes.
   const pdf = await lib.PDFDocument.create({ updateMetadata: false });
-  pdf.registerFontkit(fontReader);
+  pdf.registerFontkit({ create: readFont });
   // Turn ligatures off, so that each letter can be searched. `QUORAT+` is the six-letter prefix by
   // which PDF marks a font subset.
   const options = { subset: true, features: { liga: false } };
