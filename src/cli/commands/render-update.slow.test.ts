@@ -255,7 +255,7 @@ describe('quorate render --update', () => {
     writeFileSync(at('plain.md'), '# Nothing\n<!-- quorat: ha.topology.json -->\n');
     const { status, err } = await quorate('render', '--check', at('plain.md'));
     expect(status).toBe(2);
-    expect(err).toContain('no <!-- quorate: FILE --> block');
+    expect(err).toContain('No <!-- quorate: FILE --> block');
   });
 
   it('accepts view options only from the page', async () => {

@@ -239,7 +239,7 @@ it.each([
   const { out } = await runCli(
     `edit ${installer}.json --start a.csv --set cluster.installer=${installer}`,
   );
-  expect(out).toContain('Verdict (amber)');
+  expect(out).toContain('could not be checked');
   expect(/where etcd runs|Where does etcd run/.test(out)).toBe(asks);
   const empty = emptyTopology('new');
   const pasted = designFromPastedHosts(mastersCsv(3), {

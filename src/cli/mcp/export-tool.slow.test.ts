@@ -27,7 +27,9 @@ it.each([
   const before = readFileSync(edited, 'utf8');
   const copies = (await callExport({ file: 'a.yaml', to })).match(/(?<=saved as ).+(?=\.$)/gm);
   expect(copies?.map((copy) => readFileSync(copy, 'utf8'))).toEqual([before]);
-  await expect(callExport({ file: copies?.[0] ?? '' })).rejects.toThrow('one of the user’s backups');
+  await expect(callExport({ file: copies?.[0] ?? '' })).rejects.toThrow(
+    'one of the user’s backups',
+  );
   await expect(callExport({ file: 'a.yaml', to: '.quorate/b.mmd' })).rejects.toThrow('hidden');
 });
 
