@@ -1,13 +1,9 @@
 /**
- * `npm run check` runs the quick checks side by side, and the unit tests in the folders of the
- * changed files. `npm test` runs more.
+ * `npm run check` runs the quick checks side by side, and the unit tests that a change affects.
+ * `npm test` runs more.
  */
-import path from 'node:path';
-import { createVitest } from 'vitest/node';
-import { changedFiles, isLongTest, testsBeside } from './changed-files.ts';
+import { execFileSync } from 'node:child_process';
 import { runQuietly } from './run-step.ts';
-
-const ROOT = path.resolve(import.meta.dirname, '../..');
 
 const failed: string[] = [];
 
@@ -27,29 +23,26 @@ async function listOpenTranslations() {
   if (!ok) console.log(`open    translations\n${output ?? ''}\n`);
 }
 
-/** The files of unit tests that are neither slow nor property tests. */
-async function quickTestFiles() {
-  const options = { root: ROOT, project: ['unit', 'unit-deep'], watch: false };
-  const vitest = await createVitest(options);
-  const files = await vitest.globTestSpecifications();
-  await vitest.close();
-  return files
-    .map(({ moduleId }) => path.relative(ROOT, moduleId).replaceAll(path.sep, '/'))
-    .filter((file) => !isLongTest(file));
+const git = (...args: string[]) => execFileSync('git', args, { encoding: 'utf8' }).trim();
+
+/**
+ * Runs the tests that import a changed file, directly or not, but no slow or property tests. If
+ * nothing is uncommitted, the last commit counts as the change.
+ */
+async function runAffectedTests() {
+  const isClean = git('status', '--porcelain') === '';
+  // A shallow clone can lack the parent.
+  const [parent] = git('log', '-1', '--format=%P').split(' ');
+  const changed = `--changed=${isClean && parent ? parent : 'HEAD'}`;
+  await runCheck('test:quick', [changed], 'affected tests of the main job');
+  await runCheck('test:slow', [changed, '.deep.test.'], 'other affected tests');
 }
 
-const { tests, untested } = testsBeside(changedFiles(ROOT), await quickTestFiles());
 const scripts = ['types', 'lint', 'lint:expressions', 'deps', 'format:check'];
 await Promise.all([
-  tests.length === 0 || runCheck('test:unit', tests, `test files: ${tests.length}`),
+  runAffectedTests(),
   listOpenTranslations(),
   ...scripts.map((script) => runCheck(script)),
 ]);
-if (untested.length > 0) {
-  console.log(
-    '\nNo test ran for these changed files, because their folder has no quick unit test:',
-  );
-  for (const file of untested) console.log(`- ${file}`);
-}
 if (failed.length > 0) console.log(`\nFailed: ${failed.join(', ')}`);
 process.exitCode = failed.length === 0 ? 0 : 1;
