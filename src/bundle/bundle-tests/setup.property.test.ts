@@ -140,7 +140,7 @@ it('stops before Terraform if the API has the name of an existing cloud load bal
   const hosts = simulatedHostsFor(withAddressesByName(design));
   const stopped = hosts.setup();
   expect(stopped).toEqual({ ...stopped, status: 3 });
-  expect(stopped.said).toMatch(/Your turn:\s+\S+ is a name that the provider assigned[^]*--from/);
+  expect(stopped.said).toMatch(/Your turn:\s+The provider assigned the name \S+ to[^]*--from/);
   expect(hosts.setup(['--check', '1']).status).toBe(1);
   for (const fact of ['dns', 'outside']) hosts.happen(`cluster/${fact}`);
   const skipped = hosts.setup(['--from', '2']);

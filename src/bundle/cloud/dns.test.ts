@@ -62,6 +62,6 @@ it.each([
   for (const page of ['cloud/aws/README.md', 'RUNBOOK.md']) {
     const text = fileOf(design, page);
     expect(/point .* to .*Terraform.* `endpoint`/.test(text)).toBe(isAsked);
-    expect(/an existing load balancer[^]*terraform .*apply/.test(text)).toBe(!isAsked);
+    expect(/a load balancer that already exists[^]*terraform .*apply/.test(text)).toBe(!isAsked);
   }
 });

@@ -107,12 +107,12 @@ it('says how to admit the operator before the first apply, and setup.sh only at 
 
 it.each([
   ['gcp', {}, /apply -var "joining=\[\\"\$lost\\"\]"[^]*join\.sh[^]*gcp apply\n/],
-  ['aws', { targetType: 'instance' }, /a different instance[^]*join\.sh[^]*aws apply\n/],
+  ['aws', { targetType: 'instance' }, /a different cloud instance[^]*join\.sh[^]*aws apply\n/],
 ] as const)('makes a replaced master a target again on %s', (provider, patch, order) => {
   const runbook = fileOf(designIn(provider, 'kubeadm', 3, patch), 'RUNBOOK.md');
   expect(runbook.split(/^## /m).find((each) => each.startsWith('Replace a master'))).toMatch(order);
   expect(fileOf(designIn(provider, 'k0s', 3, patch), 'README.md')).toMatch(
-    /is lost\n[^]*a different instance.*apply`/,
+    /is lost\n[^]*a different cloud instance.*apply`/,
   );
 });
 

@@ -18,7 +18,7 @@ const texts = localizedTexts({
   several:
     'If more than one host holds the VIP, they are not receiving each other’s VRRP advertisements. Allow VRRP (IP protocol 112) between them.',
   notReady:
-    'A host that is `not ready` would be unable to take over. Check that {programs} is running on it, and see `journalctl -u keepalived`.',
+    'A host that is `not ready` would be unable to take over the VIP. Check that {programs} is running on it, and see `journalctl -u keepalived`.',
 });
 
 const scriptPath = 'tools/check-vip.sh';

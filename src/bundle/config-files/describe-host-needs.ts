@@ -15,20 +15,20 @@ import { nodeProxyHosts } from '../load-balancer/node-proxy.ts';
 import { needsOfHost } from '../checks/select-host-requirements.ts';
 
 const texts = localizedTexts({
-  needs: '**On {hosts},** you need {needs}.',
+  needs: '**On {hosts},** check that you have {needs}.',
   programs: '**On a minimal install,** add any of these tools that are missing: {programs}.',
   everyHost: 'every host',
   masters: 'masters',
   workers: 'workers',
   members: 'etcd members',
   balancers: 'load balancers',
-  address: 'the address assigned in the design',
+  address: 'the IP address from the design',
   clock: 'a synchronised clock',
   cpus: 'at least {count} CPUs',
   memory: 'at least {size} MiB of memory',
   cgroups: 'cgroup v2',
   modules: 'the kernel modules {modules} (on RHEL 10 and its derivatives, run {command})',
-  ports: 'the required ports to be free',
+  ports: 'no other service on the required ports',
   disk: 'an etcd disk with an average write latency below 10 ms',
 });
 

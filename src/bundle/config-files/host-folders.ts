@@ -19,8 +19,10 @@ const texts = localizedTexts({
   noSecret: 'They contain no secrets.',
   draft: 'The files are not ready to use until you enter the missing values and export again.',
   edited: '**The steps below modify these files on the hosts:**',
-  password: 'The VRRP password is added to {file} on {hosts}. Do not copy this file again.',
-  learner: 'The learner’s settings are added to {file} on {hosts}. Do not copy this file again.',
+  password:
+    'The VRRP password is added to {file} on {hosts}. Do not copy this file again, or the password will be lost.',
+  learner:
+    'The learner’s settings are added to {file} on {hosts}. Do not copy this file again, or those settings will be lost.',
   firstStart:
     '{file} on {hosts} is replaced for the first start. Do not copy this file again until the other servers have joined.',
 });

@@ -15,26 +15,26 @@ import type { NumberOf } from './placed-steps.ts';
 const texts = localizedTexts({
   title: 'Hosts that are already in use',
   intro:
-    'Step {copy} overwrites whole files. The script copies nothing if a host would lose a port, a backend server, a VIP or a route, or if a containerd, k3s or RKE2 config key would change. First preserve what you need, as described below. If the script then lists only things that you want to remove, such as a VIP that has moved, run the command again with the `--drop` option that it prints.',
+    'Step {copy} overwrites whole files. The script copies nothing if the new files would remove a port, a backend server, a VIP or a route from a host, or change a containerd, k3s or RKE2 config key. First preserve what you need, as described below. If the script then lists only things that you want to remove, such as a VIP that has moved, run the command again with the `--drop` option that it prints.',
   keysTitle: 'Keep your own config keys',
   keys: 'Move your own config keys from `config.yaml` to a file in {folder} on that host. The copy step does not touch that directory, and the values in it take precedence. To append to a list instead of replacing it, end the key with `+`, as in `tls-san+`.',
   sectionsTitle: 'Keep your own load balancer config sections',
   folder:
     'Keep your own HAProxy sections, such as those for an ingress, in {folder}. Quorate checks that directory, but never writes to it. Before you copy the files, follow these steps on one load balancer at a time, starting with a standby:',
   create: 'Create the directory with {command}.',
-  move: 'Move your sections from `haproxy.cfg` to {file}. Start that file with a copy of your `defaults` section, plus a `global` section for any global settings that your sections need, such as TLS ciphers. Otherwise, they inherit the settings meant for the API.',
+  move: 'Move your sections from `haproxy.cfg` to {file}. Start that file with a copy of your `defaults` section, plus a `global` section for any global settings that your sections need, such as TLS ciphers. Otherwise, your sections inherit the settings meant for the API.',
   check: 'Validate the main config and the directory with {command}.',
   isLoaded: 'While HAProxy is running, check whether it loads the directory: {command}.',
   turnOn:
     'Only if that prints `0`, run {command}. Append {option} to each line that begins with `Exec` and runs `haproxy`, unless the line already has that option.',
   restart:
-    'A reload does not pick up a new directory, so you need a restart, which drops this host’s open connections. Run {command}, and then test your sections.',
+    'Restart HAProxy with {command}, because a reload does not pick up a new directory. The restart drops this host’s open connections. Then test your sections.',
   others:
     '**If you have your own {programs} sections, add them to the files in {folders} after each export, before you copy the files.**',
   ownVip:
     'If your own `vrrp_instance` has the same interface and `virtual_router_id` as the API’s VIP, change the router ID in the design.',
   newHost:
-    'A new load balancer does not have your file in `conf.d`, so add the file before clients can reach that host.',
+    'When you add a load balancer, copy your own `conf.d` file to it before clients can reach it.',
   containerdTitle: 'Customise containerd',
   containerd:
     'The copy step overwrites {file}. Move your own settings from there to {dropIn}, and start that file with `version = 2`. Registry mirrors belong in `/etc/containerd/certs.d`. To apply a change on a running cluster, repeat step {number} on one host at a time.',

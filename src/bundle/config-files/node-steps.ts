@@ -16,12 +16,13 @@ const texts = localizedTexts({
   namesTitle: 'Add the hostnames to /etc/hosts',
   names: 'Add the hostnames to `/etc/hosts`, so that the nodes can find each other without DNS.',
   updated:
-    'The output should end with `/etc/hosts is up to date`. The script backs up the file, and writes only between the lines `# BEGIN quorate` and `# END quorate`, so keep your own entries outside them. It also updates cloud-init’s templates, if there are any, so that the names survive a reboot.',
+    'The output should end with `/etc/hosts is up to date`. The script backs up the file, and writes only between the lines `# BEGIN quorate` and `# END quorate`, so keep your own entries outside that block. It also updates cloud-init’s templates, if there are any, so that the names survive a reboot.',
   otherAddress:
-    'If a marker is missing, or {name} already has a different address, the script changes nothing and tells you what to fix.',
-  noMarker: 'If a marker is missing, the script changes nothing and tells you what to fix.',
+    'If one of the two `quorate` marker lines is missing, or {name} already has a different address, the script changes nothing and tells you what to fix.',
+  noMarker:
+    'If one of the two `quorate` marker lines is missing, the script changes nothing and tells you what to fix.',
   hidden:
-    'If the output ends with a list of entries instead, those entries may shadow the new addresses. Remove or correct them in `/etc/hosts`, and run the script again.',
+    'If the output ends with a list of entries instead, those entries may override the new addresses. Remove or correct them in `/etc/hosts`, and run the script again.',
   runtimeTitle: 'Prepare the container runtime',
   runtime:
     'Load the kernel settings, and restart containerd with its new config. The third line checks that containerd will use the systemd cgroup driver, as the kubelet does.',

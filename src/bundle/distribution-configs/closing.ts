@@ -25,8 +25,7 @@ const texts = localizedTexts({
     'kubectl should list every node. Errors are normal while the nodes are starting, and the command retries automatically.',
   labelled:
     'kubectl should list each node that gets a new label. If the design has no zones or regions, there is nothing to label.',
-  otherLabel:
-    'If a node keeps a different label or does not get one, the script tells you what to do.',
+  otherLabel: 'If the script cannot set or change a node’s label, it tells you what to do.',
   needsKubectl: 'You need kubectl on your computer.',
   noPod: 'If a CoreDNS pod does not start, {describe} shows why.',
   checkTitle: 'Check the result',
@@ -41,9 +40,9 @@ const texts = localizedTexts({
  */
 export const dnsFacts = localizedTexts({
   k3s: 'k3s starts with one CoreDNS pod, and `tools/spread-dns.sh` adds a second. The k3s manifest spreads the pods and does not set a replica count, so both pods remain after a restart or an upgrade.',
-  rke2: 'RKE2 keeps the CoreDNS pods on different hosts, even after an upgrade. Spreading them across zones is only a preference, so run `tools/spread-dns.sh` as described above after an upgrade or an outage.',
+  rke2: 'RKE2 keeps the CoreDNS pods on different hosts, even after an upgrade. It does not guarantee different zones, so run `tools/spread-dns.sh` as described above after an upgrade or an outage.',
   talos:
-    'The Talos patches cannot configure how the CoreDNS pods are spread. The spread survives a restart, but `talosctl upgrade-k8s` can undo it, so run `tools/spread-dns.sh` as described above after each upgrade.',
+    'The Talos patches cannot configure how the CoreDNS pods are spread. The pods stay spread out after a restart, but `talosctl upgrade-k8s` can undo this, so run `tools/spread-dns.sh` as described above after each upgrade.',
   k0s: 'k0s keeps the CoreDNS pods on different workers, preferably in different zones, even after an upgrade. If there is only one worker, losing it takes cluster DNS down.',
 });
 

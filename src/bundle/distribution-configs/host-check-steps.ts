@@ -27,7 +27,7 @@ export function hostCheckSteps(
 
 function describeLoginFor({ site, index }: ExportContext): Inline {
   const noSsh = {
-    en: 'This applies only to the load balancers, because Talos does not support SSH.',
+    en: 'The script checks only the load balancers, because Talos does not support SSH.',
   };
   const login = describeLogin(site.access);
   return index.topology.cluster.installer === 'talos' ? joinWithSpaces(login, noSsh) : login;

@@ -39,7 +39,7 @@ it('says when the README of the config files lacks the step for the tokens', () 
   const design = distributionDesign({ installer: 'k3s' });
   const hosts = design.hosts.map((host) => ({ ...host, interface: 'eth0' }));
   expect(textOf(withOnlyPlaceholders({ ...design, hosts }, ['eth0']), /^README/)).toContain(
-    'includes that step only',
+    'has no step for getting the tokens',
   );
-  expect(textOf(design, /^README/)).not.toContain('includes that step only');
+  expect(textOf(design, /^README/)).not.toContain('has no step for getting the tokens');
 });

@@ -17,7 +17,7 @@ const texts = localizedTexts({
   noTokens:
     'This design is marked as an existing cluster, so the commands never create tokens. If no server is left, restore `private/token` and `private/agent-token` from your backup. If the cluster is not installed yet, set `checks.running` to `false` in the design.',
   dataDir:
-    'The imported configs set `data-dir`, but the design does not store its value. Fill in that directory in each shell where you run the following commands. Servers that do not set this key use {usual}.',
+    'The imported configs set `data-dir`, but the design does not store its value. Fill in your data directory in each shell where you run the following commands. Servers that do not set `data-dir` use {usual}.',
 });
 
 export const dataDirVariable = 'data_dir';

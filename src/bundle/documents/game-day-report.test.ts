@@ -43,7 +43,7 @@ describe('game day drills', () => {
   });
 
   it('say how to return a VIP that does not move back', () => {
-    expect(text).toContain('the times below assume that lb-1 holds it');
+    expect(text).toContain('The times below assume that lb-1 holds vip');
     const returns = pair.build();
     for (const endpoint of returns.endpoints) if (endpoint.kind === 'vip') endpoint.preempt = true;
     expect(reportOf(returns)).not.toContain('nopreempt');

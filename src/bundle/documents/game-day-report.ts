@@ -43,7 +43,7 @@ const texts = localizedTexts({
     'Run one drill at a time, easiest first. If a row lists several names, you only need to test one of them. Keep the client running in a second window, and wait until everything is healthy before the next drill. The recovery times are calculated from the timeouts in this bundle’s configs. They are upper limits, unless the row mentions an additional delay of unknown length.',
   client: 'Client: `while sleep 0.5; do kubectl get --raw /readyz || date; done`',
   stays:
-    '{endpoint} does not fail back after a drill (nopreempt), but the times below assume that {host} holds it. Move it back after each drill by running `systemctl restart keepalived` on the host that currently holds it.',
+    'The times below assume that {host} holds {endpoint}, which does not fail back after a drill (nopreempt). Move it back after each drill by running `systemctl restart keepalived` on the host that currently holds it.',
   programs: 'Processes',
   hosts: 'Hosts',
   zones: 'Failure domains',

@@ -29,10 +29,10 @@ export const mirrorPage = 'what-to-mirror.md';
 const texts = localizedTexts({
   title: 'What to mirror',
   intro:
-    'The installation downloads the items below. If a source is not reachable, mirror it, enter the mirror in the setting shown in its row, and export again.',
-  check: '{check} tests the sources from every host.',
+    'The installation downloads the items below. If you cannot reach a source, set up a mirror, enter it in the design setting shown in that row, and export again.',
+  check: '{check} tests whether every host can reach these sources.',
   proxy:
-    'The hosts use the HTTP proxy {proxy}, except for the design’s proxy exceptions. They ignore any proxy set in their own environment.',
+    'The hosts use the HTTP proxy {proxy} for all destinations except the design’s proxy exceptions. They ignore any proxy set in their own environment.',
   noProxy:
     'The design has no HTTP proxy, so the hosts connect directly. They ignore any proxy set in their own environment.',
   names: { en: 'Names', as: 'of downloads' },

@@ -12,7 +12,7 @@ const texts = localizedTexts({
   none: 'none',
   foreign: 'the provider’s name is missing',
   taken:
-    '{name} has the same node label as another location, so the label is not applied to either.',
+    '{name} has the same node label as another location, so nodes in both locations are left without that label.',
   enter: 'Enter them in Quorate’s Hosts panel, or with a command such as {command}.',
 });
 

@@ -30,7 +30,7 @@ const computers = localizedTexts({
   kubekey:
     'Run all commands from this directory, as root on a Linux computer with curl, sudo and kubectl.',
   kubeasz:
-    'Run all commands from this directory, as root on a separate Linux host with curl and kubectl. **kubeasz installs Docker on that host, and overwrites its `/root/.kube/config`.** The nodes pull their images from that host on `tcp/5000`, so keep the host running and open that port too. The port is not in the connections table, because the host is not in the design.',
+    'Run all commands from this directory, as root on a separate Linux host with curl and kubectl. **kubeasz installs Docker on that host, and overwrites its `/root/.kube/config`.** The nodes pull their images from that host on `tcp/5000`, so keep the host running and open that port too. The connections table omits this port, because the host is not in the design.',
 });
 
 const texts = localizedTexts({

@@ -7,7 +7,7 @@ import type { Exporter } from '../exporter.ts';
 const texts = localizedTexts({
   title: 'Limitations of the installer files',
   intro:
-    'The installer files do not cover everything in this design. Unless you add the following to the installer’s own settings, the installed cluster will differ from the design:',
+    'The installer files do not cover everything in this design. To make the installed cluster match the design, add the following to the installer’s own settings:',
   steps:
     'The load balancers, the DNS record, the certificate names and the zone labels may need additional steps, which are in the main `README.md`.',
 });

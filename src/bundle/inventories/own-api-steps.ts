@@ -13,8 +13,8 @@ import type { ReadmeStep } from '../documents/readme-step.ts';
 const texts = localizedTexts({
   title: 'Point the masters to their own API server',
   first:
-    'Make {hosts} resolve {name} to its own address, because a master cannot rely on reaching itself through the load balancer. The other masters need the load balancer to join, so you will change them later.',
-  others: 'Now that {hosts} {count|has|have} joined, do the same there.',
+    'Make {hosts} resolve {name} to its own address, because a master cannot rely on reaching itself through the load balancer. You will do the same on the other masters later, because they must join through the load balancer first.',
+  others: 'Now that {hosts} {count|has|have} joined, make the same change to `/etc/hosts` there.',
   added:
     'The commands print nothing. They add one line at the top of `/etc/hosts`. If cloud-init manages that file, turn off `manage_etc_hosts`, or the line will be lost at the next boot.',
   noLogin: 'If SSH fails, check the host’s address in the design, and your SSH key.',

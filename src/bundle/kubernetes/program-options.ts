@@ -80,6 +80,6 @@ const texts = {
     en: 'The {program} flag {option} needs {path}, which the bundle does not create. Put that file on every master before you run kubeadm.',
   },
   notMounted: {
-    en: 'The {program} flag {option} uses “{path}”, which is not a plain absolute path. The path is not mounted, so the static pod cannot see the file.',
+    en: 'The {program} flag {option} uses “{path}”, which is not a plain absolute path. Quorate therefore does not mount it, so the static pod cannot see the file.',
   },
 } as const;

@@ -304,13 +304,13 @@ const texts = localizedTexts({
   unknown: 'unknown',
   check: 'Health check',
   whyReadyz:
-    'A port check alone is not enough, because a master that cannot reach etcd still accepts connections. If a shutdown delay is set, `/readyz` also starts failing before a master stops, while the master is still serving requests.',
+    'A port check alone is not enough, because a master that cannot reach etcd still accepts connections. With a shutdown delay, `/readyz` also gives early warning: it starts failing while a master that is shutting down still serves requests.',
   connection: 'none. A TCP connection is enough.',
   whyTcp:
     'Do not use `/readyz` for the health check. These API servers can return 401 to requests without credentials, which would mark every member as down.',
   further: 'Additional ports',
   furtherPorts:
-    'The nodes also need {ports} at the same address. Give each port its own virtual server, with the same members on that port. Run the health check for those members on {api}, because the additional port can be open before a master is ready.',
+    'The nodes also need {ports} at the same address. Create a virtual server for each port, and forward it to that port on the same members. Run the health check for those members on {api}, because the additional port can be open before a master is ready.',
   testAnyAnswer:
     'Once the first master is running, this command should get a response, possibly “Unauthorized”:',
   firewalls: 'Firewalls',
@@ -318,7 +318,7 @@ const texts = localizedTexts({
   to: 'To',
   clients: 'all masters and workers, and administrators’ machines',
   pods: 'all masters and workers, because pods bypass the load balancer',
-  askSources: 'source addresses of the devices (unknown)',
+  askSources: 'source addresses of the load balancer devices (unknown)',
   itself: 'How masters reach themselves',
   through:
     'The masters also use this load balancer, so some connections are sent back to the master that opened them. Replace the source address with one of the load balancer’s own (SNAT). Otherwise, these connections time out.',

@@ -31,7 +31,7 @@ interface Alert {
 
 const texts = {
   voters: {
-    en: 'Prometheus: etcd cluster “{cluster}” has no alerts, because not every voting member has an address to identify its metrics.',
+    en: 'Prometheus: etcd cluster “{cluster}” has no alerts, because at least one voting member has no address to identify its metrics.',
   },
 } as const;
 

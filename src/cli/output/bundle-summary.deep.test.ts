@@ -8,6 +8,6 @@ it('names the keys of an import that the files change, although the import is co
   const { topology, leftOut } = await importFiles(rancherServers('rke2', 'profile: cis'));
   expect(leftOut).toEqual([]);
   expect(bundleSummary(buildDesignBundle(topology, 'en'), topology, 'en')).toContainEqual(
-    expect.stringMatching(/remove, change or add the following keys .*profile/),
+    expect.stringMatching(/following keys differ between these files .*profile/),
   );
 });
