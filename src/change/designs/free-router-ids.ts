@@ -4,7 +4,7 @@ import type { Endpoint, Topology } from '../../design/model/topology.ts';
 import { endpointReplacedBy } from './intermediate-design.ts';
 
 const taken: Localized = {
-  en: 'VIP {name} gets virtual router ID {free}, because the VIP that it replaces still uses {id}. keepalived runs both until clients have moved. The new VIP keeps ID {free}, so set that ID in your design after the change. Otherwise the next plan leaves the hosts with mismatched IDs.',
+  en: 'VIP {name} gets virtual router ID {free}, because the VIP that it replaces still uses {id}. keepalived runs both VIPs until clients have moved. The new VIP keeps ID {free}, so set that ID in your design after the change. Otherwise the next plan leaves the hosts with mismatched IDs.',
 };
 
 /**

@@ -5,7 +5,7 @@ import { message, type Localized, type Message } from '../../design/model/messag
 import type { ProgramOption, Topology } from '../../design/model/topology.ts';
 
 const left: Localized = {
-  en: 'The plan omits {options}, because these flags would apply to all masters, and only one master has that address. That master keeps its flags until its next upgrade.',
+  en: 'The plan omits {options}, because these flags contain one master’s address but would apply to all masters. That master keeps its flags until its next upgrade.',
 };
 
 /**

@@ -39,7 +39,7 @@ export function askFirewallPeers(draft: PlanDraft, design: Topology, at: SiteHos
   return [
     stepText(
       {
-        en: 'The firewall rules are enabled on {host} only if they are already active on all of these hosts: {peers}.',
+        en: 'The plan enables the firewall rules on {host} only if all of these hosts already have their rules enabled: {peers}.',
       },
       { host: at.name, peers: peers.map(({ name }) => name) },
     ),

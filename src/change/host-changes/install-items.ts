@@ -16,9 +16,9 @@ import { balancerConfigPaths, isBalancerProgram } from './host-parts.ts';
 const texts = localizedTexts({
   edit: 'If you wrote or extended the load balancer config on {host}, edit it yourself: add the lines marked `+`, and remove those marked `-`. Your sections may have different names. Give any new server the same options as the others, such as `check`. install.sh then validates the config and reloads the load balancer.',
   settings:
-    'Save a copy of your config for the rollback. Keep the lines in the order shown. A line marked `-` may be missing from your config, or be written differently there.',
+    'Save a copy of your config for the rollback. Keep the lines in the order shown. The lines to remove (marked `-`) may look different in your config, or may not be there.',
   defaultServer:
-    'Put `default-server` above the `server` lines, because it applies only to the lines below it. If you already have such a line, replace its check options.',
+    'Put `default-server` above the `server` lines, because it applies only to the lines below it. If you already have a `default-server` line, replace its check options with the ones shown.',
   merge:
     'If you wrote or extended the {programs} config on {host}, install.sh does not replace it. Update it yourself to match the files in `{folder}`.',
   unmerge: 'If you edited the {programs} config on {host} in this step, revert your edit.',

@@ -22,16 +22,16 @@ const texts = localizedTexts({
   purpose:
     'In this plan, kubeadm regenerates the static pod manifests. A dry run on each master checks whether any flags, environment variables, volumes or fields would be lost.',
   design:
-    'If the output lists flags or volumes that are missing or different in the design, import the cluster again, or add them to both designs. Then create the plan again.',
+    'If the output lists flags or volumes that are missing or different in the design, add them to both designs, or import the cluster again. Then create the plan again.',
   cluster:
-    'If the output lists flags or volumes that are missing or different in the ConfigMap, copy them into it from the manifest: run `kubectl -n kube-system edit configmap kubeadm-config`. Under `apiServer`, `controllerManager`, `scheduler` or `etcd.local`, add each flag to `extraArgs` (`name` without the dashes, and `value` in quotes), and each volume to `extraVolumes` (`name`, `hostPath`, `mountPath`, `readOnly`, `pathType`).',
+    'If the output lists flags or volumes that are missing or different in the ConfigMap, copy them from the manifest to the ConfigMap: run `kubectl -n kube-system edit configmap kubeadm-config`. Under `apiServer`, `controllerManager`, `scheduler` or `etcd.local`, add each flag to `extraArgs` (`name` without the dashes, and `value` in quotes), and each volume to `extraVolumes` (`name`, `hostPath`, `mountPath`, `readOnly`, `pathType`).',
   oldFormat: 'Before Kubernetes {version}, a flag in `extraArgs` has the form `NAME: "VALUE"`.',
   patches:
-    'You need a kubeadm patch for other fields, environment variables, etcd volumes, and values that differ between masters. On each master, create a directory and save only those parts of the manifest in it, under the same file name, such as `kube-apiserver.yaml`. Keep the enclosing `spec` and the container’s `name`. To patch a flag, keep the whole `command`, and review it before each upgrade, because kubeadm can no longer change it. Then run `quorate edit FILE --set MASTER.kubeadm.InitConfiguration.patches.directory=FOLDER` for each master in both designs, and create the plan again.',
+    'You need a kubeadm patch to keep other fields, environment variables, etcd volumes, and values that differ between masters. On each master, create a directory for patches. Copy the manifest into it under the same file name, such as `kube-apiserver.yaml`. In the copy, leave only the parts that you want to keep, with the enclosing `spec` and the container’s `name`. To patch a flag, keep the whole `command`, and review it before each upgrade, because kubeadm can no longer change it. Then run `quorate edit FILE --set MASTER.kubeadm.InitConfiguration.patches.directory=FOLDER` for each master in both designs, and create the plan again.',
   image:
     'Do not patch the image of a control plane component, because that would pin its version. Instead, set its registry as `cluster.imageRegistry` in both designs, and as `imageRepository` in the ConfigMap.',
   giveUp:
-    'If `--encryption-provider-config` is listed, you must keep that flag, or Secrets would become unreadable. If it is not listed, you can discard the listed edits and continue with `sh change.sh --from 2`.',
+    'If `--encryption-provider-config` is listed, you must keep that flag, or Secrets would become unreadable. If it is not listed, and you do not need the listed manifest edits, you can continue with `sh change.sh --from 2`. Those edits will be lost.',
   unpatched:
     'The new master {name} has no patches, so this dry run does not apply any. To give it the same patches as the other masters, set the same patch directory for it in the target design.',
 });

@@ -8,7 +8,7 @@ it('names hosts that the API cannot lose while another one is away', () => {
   const to = design();
   to.hosts.find(({ name }) => name === 'lb-2')!.failureDomain = 'zone-c';
   expect(planWithTexts(design(), to).steps('carry-host')[0]?.warnings).toEqual([
-    'During this step, the API depends on lb-1.',
+    'During this step, the API depends on lb-1 staying up.',
     expect.stringContaining('shuts down lb-2'),
   ]);
 });

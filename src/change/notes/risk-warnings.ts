@@ -8,18 +8,18 @@ const texts = {
     en: 'The API is unavailable during this step. Choose a time when nobody needs it. Workloads keep running.',
   },
   allMembers: {
-    en: 'etcd now has {voters} members and needs both for quorum. Continue in the same maintenance window until it no longer has exactly two.',
+    en: 'etcd now has {voters} members and needs both for quorum. Do not end the maintenance window while etcd has exactly two members.',
   },
   noMember: {
     en: 'During this step, etcd cannot tolerate the loss of any member. Start only when all members are healthy.',
   },
   fewer: {
-    en: 'During this step, etcd tolerates fewer failures than before or after the whole change.',
+    en: 'During this step, etcd tolerates fewer failures than it does before the plan starts or after it ends.',
   },
   inTurns: {
     en: 'Hosts go down one at a time, and while one is down, the cluster cannot tolerate the loss of another. Start only when all hosts are healthy.',
   },
-  critical: { en: 'During this step, the API depends on {hosts}.' },
+  critical: { en: 'During this step, the API depends on {hosts} staying up.' },
   newHolder: {
     en: '{hosts} can take over the VIP {address} in this step, but Quorate’s config forwards only API traffic. If your load balancers serve anything else on that address, such as an ingress, first add those config sections to the new load balancer. For HAProxy, install it on the new host, copy `/etc/haproxy/conf.d` and `/etc/default/haproxy` (if present) from a running load balancer, and restart it. For NGINX and keepalived, edit the new host’s configs in the `files-…` directories.',
   },

@@ -6,7 +6,7 @@ import type { Host, Topology } from '../../design/model/topology.ts';
 
 const texts = localizedTexts({
   ofHost:
-    '{host} still has {address}, so the endpoint “{endpoint}” cannot start on that address. A plan can change a host’s address only if the host is a dedicated load balancer, keeps its name and port, moves to an unused address, and takes the old address as its first VIP. Otherwise, first run a plan that gives the endpoint an unused address. Once no host has {address}, a second plan can assign it to the endpoint.',
+    '{host} still has {address}, so the endpoint “{endpoint}” cannot start on that address. First run a plan that gives the endpoint an unused address. Once no host has {address}, a second plan can assign it to the endpoint. One plan is enough only if the host is a dedicated load balancer, keeps its name and port, moves to an unused address, and uses its old address as its first VIP.',
   ofEndpoint:
     'The endpoint “{endpoint}” still has {address}, so commands meant for {host} could reach the wrong host. Give {host} an unused address in the target design.',
   running:

@@ -21,7 +21,7 @@ const texts = localizedTexts({
   unset: 'Remove {key}.',
   files:
     'On {hosts}, merge the new {paths} from the target design’s “Config files” into your existing files.',
-  oldFiles: 'On {hosts}, remove the running design’s settings from {paths}.',
+  oldFiles: 'On {hosts}, edit {paths} to remove the settings that came from the running design.',
   serverKeys:
     'The two designs have different values for {keys} in checks.serverKeys, and the plan does not change these keys on the servers. A new server with different values may not be able to join.',
 });

@@ -5,7 +5,8 @@ import type { ChangeStep } from '../change-plan.ts';
 
 const texts = localizedTexts({
   always: 'This step changes {hosts}.',
-  optional: 'On {hosts}, this step updates the following only if Quorate originally set them up.',
+  optional:
+    'On {hosts}, this step updates the following files or services only if Quorate originally set them up.',
   files: 'Files: {names}.',
   services: 'Services: {names}.',
 });

@@ -39,7 +39,7 @@ export const planTexts = {
     en: 'To run these steps, use `sh change.sh`, which is included in the plan’s files. It asks for confirmation before any step that takes the API down, releases a VIP, shuts down a host or cannot be rolled back. With `--to 1`, it only verifies the hosts, saves a snapshot and shows what would change. Do that first even if you run the commands manually, because only the script checks each host’s name and Kubernetes version against the design.',
   },
   leftovers: {
-    en: 'On each host, install.sh saves the files that it replaces in `{folder}`. A rollback does not remove these copies, the plan’s journal or the uploaded directories. It also does not revert installed packages and their system settings, ports opened in firewalld or ufw, or the spreading of the CoreDNS pods.',
+    en: 'On each host, install.sh saves the files that it replaces in `{folder}`. A rollback does not remove these copies, the plan’s journal or the uploaded directories. Installed packages and their system settings also stay, ports opened in firewalld or ufw stay open, and the CoreDNS pods stay spread across nodes.',
   },
   obstacles: { en: 'What stands in the way' },
   problems: { en: 'Errors to correct first' },

@@ -93,7 +93,7 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
       ...first.run,
       stepText(
         {
-          en: 'This command shows the cluster’s kubeadm settings. Any step that updates the kubeadm configuration replaces them with those in the design. Extra settings in the running design: {settings}. If the design is missing one of your settings, import this output and create the plan again.',
+          en: 'This command shows the cluster’s kubeadm settings. Any step that updates the kubeadm configuration replaces them with those in the design. Extra settings in the running design: {settings}. If the output has a setting that the design is missing, import this output and create the plan again.',
         },
         { settings: settings.length === 0 ? message({ en: 'none' }) : settings },
       ),
@@ -133,7 +133,7 @@ function saveRemarksItems(draft: PlanDraft, start: PlanDraft): PlanItem[] {
   if (commands.length === 0) return [];
   return [
     stepText({
-      en: 'Before you edit a keepalived config, save the warnings that its config test prints now. After that, only new warnings stop a step.',
+      en: 'Before you edit a keepalived config, save the warnings that its config test prints now. Later steps ignore these warnings, and stop only for new ones.',
     }),
     stepCommands(...commands),
   ];

@@ -74,7 +74,9 @@ it('says that a new name gives the safer order, and what a firewall must allow',
   const to = stackedDesign(3);
   Object.assign(to.hosts[2] ?? {}, { addresses: ['10.0.0.29'] });
   expect(planChange(stackedDesign(3), to).notes.map((note) => renderMessage(note, 'en'))).toEqual([
-    expect.stringMatching(/changes the address of master-3.*If you use a new name/),
+    expect.stringMatching(
+      /changes the address of master-3.*If you give the new host a different name/,
+    ),
     expect.stringMatching(/firewall.*master-3 \(10\.0\.0\.29\)/),
   ]);
 });

@@ -5,7 +5,7 @@ import { hostListReader } from './distributions/host-lists.ts';
 import { ansibleReader } from './tools/ansible.ts';
 
 const skipped: Localized = {
-  en: 'this file lists the cluster’s hosts, so Quorate did not read the documents, examples, scripts and Terraform files next to it, such as {files}. To import a document, example or script, specify it explicitly or drop it in along with the folder.',
+  en: 'this file lists the cluster’s hosts, so Quorate did not read the documents, examples, scripts and Terraform files next to it, such as {files}. To import a document, example or script too, specify it by name, or drag and drop it together with the folder.',
 };
 
 const script = /\.(?:ba)?sh$/;

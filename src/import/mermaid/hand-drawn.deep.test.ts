@@ -69,7 +69,7 @@ describe('the members of a diagram', () => {
     expect(importOutcome(candidate)).toMatchObject({ voters: [3], marks: [], colour: 'green' });
     const cluster = candidate.result.design!.elements.find((e) => e.readAs === 'etcd-cluster')!;
     expect(renderMessage(cluster.evidence, 'en')).toBe(
-      'Only some of its members are on a master’s host.',
+      'Only some of its etcd members are on the same host as a master.',
     );
     const notes = candidate.result.design!.notes.map((note) => renderMessage(note, 'en'));
     expect(notes.join()).not.toContain('no line from');

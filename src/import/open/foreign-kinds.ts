@@ -16,7 +16,7 @@ const texts = localizedTexts({
     'Quorate cannot read this kind of diagram. Import a host list, a draw.io drawing or a Mermaid diagram.',
   workbook:
     'Quorate reads only .xlsx workbooks that are not password-protected. Save it in that format, or copy and paste the rows that list the hosts.',
-  design: 'Use the design file that it reports on.',
+  design: 'Use the design file that the report was made from.',
   rows: 'Quorate cannot read it. If it contains a host list, copy and paste the rows.',
 });
 

@@ -82,6 +82,6 @@ describe.each(['k3s', 'rke2'] as const)('a running cluster of %s', (id) => {
     const { differences, notes } = await compare(topology, edited);
     expect(differences).toEqual(['cp-3 tls-san']);
     expect(notes).not.toMatch(/not compared: .*tls-san/);
-    expect(notes).toContain('all the other servers');
+    expect(notes).toContain('at least two other servers exist and all of them have it');
   });
 });

@@ -2,7 +2,7 @@ import { message, type Localized, type Message } from '../../design/model/messag
 import type { Flowchart } from '../flowchart.ts';
 
 const notApplied: Localized = {
-  en: 'Editing the “Context” view does not change the design. Change services and their connections in Settings. To keep your wording, copy the text.',
+  en: 'Editing the “Context” view does not change the design. Change services and their connections in Settings. To keep your edits, copy the text and save it elsewhere.',
 };
 
 /**

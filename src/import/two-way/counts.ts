@@ -11,7 +11,7 @@ const mostAtOnce = 200;
 
 const texts = localizedTexts({
   fewer:
-    '“{label}”: lowering the number does not specify which of the {count} to delete. Delete them on the canvas.',
+    '“{label}”: you lowered the number, but Quorate cannot tell which of the {count} to delete. Delete them on the canvas.',
   tooMany: '“{label}”: you can add at most {most} at once.',
 });
 

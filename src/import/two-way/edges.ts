@@ -10,9 +10,9 @@ import { idsOf } from '../../picture/mermaid/ids.ts';
 
 const texts = localizedTexts({
   implied:
-    'The line between {from} and {to} is derived from their location, so you cannot delete it separately.',
+    'The line between {from} and {to} is drawn automatically because of where they run, so you cannot delete it separately.',
   holder:
-    'Priorities decide which host holds {from}. Change them in the load balancer’s properties.',
+    'VRRP priorities decide which host holds {from}. Change them in the load balancer’s properties.',
   unknownEnd:
     'The line between {from} and {to} was not added, because one of them is not on the canvas.',
 });

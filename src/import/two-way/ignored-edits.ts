@@ -6,7 +6,7 @@ import { firstLine } from '../mermaid/shapes/roles.ts';
 import type { ComparedTexts } from './text-edits.ts';
 
 const marginEdited: Localized = {
-  en: 'Only hosts and locations can be changed here, so Apply discards your other edits. To keep your wording, copy the text. To change connections, use the “Cluster” view.',
+  en: 'Only hosts and locations can be changed here, so Apply discards your other edits. To keep those edits, copy the text and save it elsewhere. To change connections, use the “Cluster” view.',
 };
 
 const followsDesign: Localized = {

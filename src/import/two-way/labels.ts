@@ -12,7 +12,7 @@ import type { TextShape } from './comparison.ts';
 import type { TextEdits } from './text-edits.ts';
 
 const texts = localizedTexts({
-  noName: 'The label of {shape} was not changed, because it needs a name.',
+  noName: 'The label of {shape} was not changed, because the new label has no name in it.',
   noLabel:
     '{shape} no longer has a label, so its name was not changed. Write the new name in brackets: {shape}[name].',
   masked:

@@ -405,7 +405,7 @@ describe('lines', () => {
       'roles',
     );
     expect(result.commands).toEqual([]);
-    expect(notesOf(result)[0]).toMatch('is derived from their location');
+    expect(notesOf(result)[0]).toMatch('is drawn automatically because of where they run');
   });
 
   it('without a meaning are noted', async () => {

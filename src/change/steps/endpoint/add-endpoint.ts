@@ -68,7 +68,7 @@ export function planAddEndpoint(
         : [
             stepText(
               {
-                en: 'kube-vip has been running on {names} since joining the cluster. Rolling back this step stops it there too.',
+                en: 'kube-vip has been running on {names} since joining the cluster. Rolling back this step also stops kube-vip on {names}.',
               },
               { names },
             ),

@@ -89,7 +89,7 @@ export function handOverVip(
               en: 'The old and new endpoints have the same address, so clients cannot reach the API during this step. To avoid this, give the new endpoint its own address.',
             }
           : {
-              en: 'Each master runs only one kube-vip instance, so clients cannot reach the API until they switch to the new address.',
+              en: 'A master cannot run kube-vip for the old and new VIPs at once, so clients cannot reach the API until they switch to the new address.',
             },
       ),
     ],

@@ -50,7 +50,7 @@ const texts = localizedTexts({
   longOutage:
     'The API is unavailable at {address} from the moment you remove this address from {host} until about {seconds} s after install.sh finishes on that host. Workloads keep running, but Kubernetes can evict pods after five minutes.',
   otherServices:
-    'All other services at {address}, including SSH, are also interrupted. Later, the VIP can fail over to a host that does not run them. Point their clients to {own} first.',
+    'All other services at {address}, including SSH, are also interrupted. Later, the VIP can fail over to a host that does not run those services. Point their clients to {own} first.',
   holdBack: 'keepalived must not start while {host} has {address} as its own address:',
   watch: 'This command starts keepalived as soon as {host} has released the address:',
   remove:

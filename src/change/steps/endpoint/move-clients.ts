@@ -18,7 +18,7 @@ import { isHealthCheckedDns } from '../../../design/model/load-balancing/dns-set
 
 const texts = {
   port: {
-    en: 'The old and new ports are on the same address, so clients cannot reach the API until they switch to the new port. To avoid this, give the new endpoint its own address.',
+    en: 'The old and new endpoints use different ports on the same address, so clients cannot reach the API until they switch to the new port. To avoid this, give the new endpoint its own address.',
   },
 } satisfies Record<string, Localized>;
 
@@ -277,7 +277,7 @@ function kubeconfigChange(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint):
     hosts: [...masters, ...workers].map(({ host }) => host.id),
     run: [
       stepText({
-        en: 'kubeadm has no command for this. Change the kubeconfigs on the masters first, then the ones that the cluster distributes, and finally the ones on the workers:',
+        en: 'kubeadm has no command for changing the API endpoint. Change the kubeconfigs on the masters first, then the ones stored in ConfigMaps, and finally the ones on the workers:',
       }),
       stepCommands(
         ...masters.map(switchMasterKubeconfigs),

@@ -35,7 +35,7 @@ export function startNodeProxies(draft: PlanDraft): void {
     changes: changesOnHosts(workers, [activeNodeProxyManifest, '/etc/hosts', 'kubelet']),
     run: [
       stepText({
-        en: 'The kubelet starts each proxy. Once the proxy responds, install.sh points the API endpoint on that node to it.',
+        en: 'The kubelet starts each proxy. Once a node’s proxy responds, install.sh makes that node reach the API through it.',
       }),
       stepCommands(
         ...workers.flatMap((at) => [
@@ -46,7 +46,7 @@ export function startNodeProxies(draft: PlanDraft): void {
       ),
     ],
     check: [
-      stepText({ en: 'Each proxy returns `ok` from a master.' }),
+      stepText({ en: 'Through each proxy, a master responds with `ok`.' }),
       stepCommands(...workers.map((at) => onHost(at, curlCheck(ready)))),
     ],
     undo: [
@@ -72,7 +72,7 @@ export function stopNodeProxies(draft: PlanDraft, { name }: NodeProxy): void {
     run: [
       stepCommands(...workers.map((at) => onHost(at, `rm -f ${activeNodeProxyManifest}`))),
       stepText({
-        en: 'If another tool installed the proxies, delete its manifest from `/etc/kubernetes/manifests` on the workers instead.',
+        en: 'If another tool installed the proxies, delete that tool’s proxy manifest from `/etc/kubernetes/manifests` on the workers instead.',
       }),
     ],
     check: [

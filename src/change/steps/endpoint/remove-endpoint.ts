@@ -52,7 +52,7 @@ export function removeEndpoint(
       ...(isOutside || address === undefined
         ? []
         : [
-            stepText({ en: 'No master shows the old VIP.' }),
+            stepText({ en: 'No master has the old VIP.' }),
             stepCommands(waitForVipHolders(0, { address, holders })),
           ]),
       ...apiRespondsCheck(draft),

@@ -68,7 +68,7 @@ export function planRelocation(draft: PlanDraft, hosts: readonly Host[]): void {
     ],
     run: [
       stepText({
-        en: 'The host keeps its name, address and disks. If it is a virtual machine, move its disks with it. If you are switching to new hardware instead, give the new host a different name and address in the design. The plan then adds it before removing this one.',
+        en: 'The host keeps its name, address and disks. If it is a virtual machine, move its disks with it. If you are switching to new hardware instead, give the new host a different name and address in the design. The plan then adds the new host before removing the old one.',
       }),
       ...machines.flatMap((at) => [
         stepCommands(

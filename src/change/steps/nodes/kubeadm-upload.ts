@@ -15,7 +15,7 @@ const texts = localizedTexts({
   upload:
     'Then update the kubeadm configuration, which is used for upgrades and when masters join. Any flags that were set manually and are not in the design will be lost. A copy of the old configuration is saved in `{before}`.',
   notNeeded:
-    'If the cluster was not installed by `setup.sh`, its configuration is left unchanged, provided that it already has an API endpoint and the flags that the design specifies.',
+    'This update is skipped if the cluster was not installed by `setup.sh` and its configuration already has an API endpoint and the flags that the design specifies.',
 });
 
 /** Prints the settings that kubeadm keeps in the cluster. */

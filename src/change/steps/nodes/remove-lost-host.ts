@@ -61,7 +61,7 @@ export function removeLostHost(draft: PlanDraft, host: Host): void {
       members.length === 0
         ? stepText({ en: 'Make sure that the host stays off.' })
         : stepText({
-            en: 'Make sure that the host stays off. Until its etcd member is removed, etcd needs more members for quorum than necessary.',
+            en: 'Make sure that the host stays off. Until its etcd member is removed, etcd still counts that member when it calculates quorum.',
           }),
       ...lines,
     ],

@@ -61,9 +61,9 @@ const texts = localizedTexts({
   etcdChanges:
     'This upgrade takes etcd from {from} to {to}. Quorate has no tested commands for rolling back a minor version upgrade of etcd.',
   typed:
-    '`change.sh --undo` never runs this rollback. Run the commands from `PLAN.md` manually, all in one shell in the plan’s directory. They also roll back the kubelets, and every master and upgraded node must be reachable. Quorate has no tested rollback for a cluster with a lost host, or for a plan that was started while another plan was half finished. If any steps after the kubelet upgrade have run, first roll those back with `--undo`.',
+    '`change.sh --undo` never runs this rollback. Run the commands from `PLAN.md` manually, all in one shell in the plan’s directory. They also roll back the kubelets. Every master and upgraded node must be reachable. Quorate has no tested rollback for a cluster with a lost host, or for a plan that was started while another plan was half finished. If any steps after the kubelet upgrade have run, first roll those back with `--undo`.',
   choose:
-    'Enter the line number of the snapshot that you want to restore. If that file is on another computer, copy it to `private/`:',
+    'Set `attempt` to the line number of the snapshot that you want to restore from the list. If that file is on another computer, copy it to `private/`:',
   check:
     'These commands do not stop anything. They check the snapshot, copy it to the masters, and do a dry run of the restore. Then they look for the old packages and manifests. Nodes need apt, and masters need `{restoreScript}` from “Install scripts”.',
   packages:
@@ -71,7 +71,7 @@ const texts = localizedTexts({
   restore:
     'Restore the snapshot, and start the old control plane. The API will be down for a few minutes. A master that was not upgraded keeps its manifests, and etcd stays on its current patch release. If the commands stop early, fix the cause and run all of them again:',
   verify:
-    'The API servers and the nodes must be back on {old}, with no node left on {release}. The last command marks the snapshots as rolled back, so that the next upgrade attempt is treated as the first:',
+    'The API servers and the nodes must be back on {old}, with no node left on {release}. The last command marks the snapshots as rolled back, so that the next upgrade attempt starts afresh:',
   journal:
     'Then run `sh change.sh --undo STEP` for the kubelet upgrade step (if it has started) and then for this step, so that the plan’s journal matches the cluster.',
 });

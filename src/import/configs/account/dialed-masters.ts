@@ -13,7 +13,7 @@ import { hostOfPath } from '../text/host-of-path.ts';
 import { isDocOrExample } from './unread-files.ts';
 
 const personalNote: Localized = {
-  en: '{place}: this kubeconfig reaches the API only through the master “{name}” ({about}). The verdict covers the cluster itself, and ignores this file.',
+  en: '{place}: this kubeconfig reaches the API only through the master “{name}” ({about}). The verdict covers the cluster itself, and does not count this client’s dependence on one master.',
 };
 
 /** Programs on every node. Calico has the API's address in the ConfigMap with the last name. */

@@ -14,15 +14,15 @@ import { lvsNatFaults, proxylessVipSettings } from './without-proxy.ts';
 
 const texts = localizedTexts({
   oneMachine:
-    'Quorate could not determine which host this load balancer runs on, so it was given its own host.',
+    'Quorate could not determine which host this load balancer runs on, so it added a separate host for it.',
   second: '“{machine}” already has a load balancer ({place}), so this one is skipped.',
   unseen:
-    'Quorate could not determine how traffic is forwarded from {machines} to the masters, so it assumes a load balancer that forwards to all of them. Add its haproxy.cfg or nginx.conf.',
+    'Quorate could not determine how traffic is forwarded from {machines} to the masters, so it assumes a load balancer that forwards to all masters. Import that load balancer’s haproxy.cfg or nginx.conf too.',
   noMaster:
-    'Quorate did not find a master. Add the haproxy.cfg or nginx.conf from {machines}, an inventory, or the output of “kubectl get nodes -o json”.',
+    'Quorate did not find a master. Also import an inventory, the output of “kubectl get nodes -o json”, or the haproxy.cfg or nginx.conf from {machines}.',
   missing: 'master “{machine}” ({place}) is not a backend of this load balancer.',
   only: 'the API endpoint {address} points only to this load balancer. Unless keepalived can fail the address over to another host, this host is a single point of failure.',
-  twice: 'this backend is the same host as the one in {place}.',
+  twice: 'this backend points to the same host as the backend in {place}.',
 });
 
 /** A load balancer, with the host that it runs on. */

@@ -19,13 +19,13 @@ const texts = localizedTexts({
   noName:
     'Quorate did not find the name that nodes use to reach their local proxy. Enter it in Hosts as the API’s DNS name.',
   certified:
-    'the API certificate also includes {names}, but Quorate did not find their addresses. If they are masters, also import an inventory or the load balancer’s config.',
+    'the API certificate also includes {names}, but Quorate did not find their addresses. If these names belong to masters, also import an inventory or the load balancer’s config.',
   usual:
     'Quorate did not find {settings}, so it uses common values. Check them in the cluster settings.',
   ofInstaller:
     'Quorate did not find {settings}, so it uses the {installer} defaults. Check them in the cluster settings.',
   unseen:
-    'Quorate could not determine what responds at {address}. The design shows it as a load balancer that someone else runs. Add its haproxy.cfg and keepalived.conf.',
+    'Quorate could not determine what responds at {address}. The design shows it as a load balancer that someone else runs. If you run it yourself, also import its haproxy.cfg and keepalived.conf.',
 });
 
 /** An API endpoint that is neither a VIP nor a load balancer of the design. */

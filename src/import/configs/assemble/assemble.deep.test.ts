@@ -158,7 +158,7 @@ describe('reporting contradictions with both locations', () => {
     [
       'one address for two servers',
       { 'a.cfg': haproxyConfig(['10.0.0.11', '10.0.0.11']) },
-      /^a\.cfg:5: this backend is the same host as the one in a\.cfg:4/,
+      /^a\.cfg:5: this backend points to the same host as the backend in a\.cfg:4/,
     ],
     [
       'a proxy that forwards to its own VIP',

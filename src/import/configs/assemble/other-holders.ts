@@ -6,7 +6,7 @@ import { Evidence } from './evidence.ts';
 import { isNameless } from './join-folders.ts';
 
 export const otherUseOfVip: Localized = {
-  en: '{address} is skipped, because no load balancer forwards it to kube-apiserver.',
+  en: '{address} is skipped, because no load balancer forwards traffic from that address to kube-apiserver.',
 };
 
 interface Sorted {

@@ -16,7 +16,7 @@ const texts = localizedTexts({
   mapping:
     '{api} requires {key} to be a mapping of names to values. kubeadm rejects the list used here.',
   mixed:
-    'the file mixes {versions}. Use one version, so that a newer kubeadm can read all the documents.',
+    'the file mixes {versions}. Use one API version, so that a newer kubeadm can read all the YAML documents in the file.',
   timeout:
     'v1beta4 does not support timeoutForControlPlane. Use timeouts.controlPlaneComponentHealthCheck in InitConfiguration.',
   nothing:

@@ -23,8 +23,8 @@ const texts = localizedTexts({
   nothing: 'This NGINX config has no kube-apiserver backend, so it is not part of a control plane.',
   elsewhere:
     'This file has no kube-apiserver backend, but it includes {files}. Import those files too.',
-  more: 'this server also forwards to kube-apiservers. The design shows only the first one in the file.',
-  morePorts: 'the same server also listens on port {ports}, which the design does not show.',
+  more: 'this server block also forwards to kube-apiservers. The design shows only the first such block in the file.',
+  morePorts: 'the same server block also listens on port {ports}, which the design does not show.',
   methods: 'upstream “{name}” sets {methods}. Only the last one applies.',
   emptied:
     'the shell expands {variable} to an empty string when it writes this file. Quote the heredoc delimiter after <<.',

@@ -28,7 +28,7 @@ const texts = localizedTexts({
   tab: 'YAML does not allow tabs for indentation. Use spaces. The software that uses this file rejects it too.',
   tooLarge: 'This YAML has more than 2 million characters. Use JSON instead (-o json).',
   tooDeep: 'This file is nested more than 100 levels deep and was not read.',
-  duplicate: 'duplicate key “{key}”. This value is used.',
+  duplicate: 'duplicate key “{key}”. The value on this line is used.',
 });
 
 /** A value of a YAML or JSON file with its line. Its methods also work if keys are missing. */

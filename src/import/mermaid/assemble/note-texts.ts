@@ -7,7 +7,8 @@ export const noteTexts = localizedTexts({
   vipAddress: 'The diagram has no address for VIP {name}. Enter it.',
   vipAssumed: 'The diagram has no VIP for {members}. {name} is assumed.',
   kubeVipAssumed: 'VIP {name} points directly to masters, so kube-vip is assumed.',
-  priorities: 'VRRP priorities follow the order in the diagram, with standby last: {priorities}.',
+  priorities:
+    'VRRP priorities follow the order of the load balancers in the diagram, and a standby gets the lowest: {priorities}.',
   eitherSoftware: 'The label of {names} could mean either HAProxy or NGINX. HAProxy is assumed.',
   noSoftware: 'The diagram does not show which software runs on {names}. HAProxy is assumed.',
   portOnMaster:
@@ -20,17 +21,18 @@ export const noteTexts = localizedTexts({
   noEtcd: 'The diagram does not show etcd for {names}, so none was added.',
   renamed:
     'These hostnames were changed to follow RFC 1123 (lower-case letters, digits, hyphens): {names}.',
-  numbered: 'Components with the same label were named after their location or numbered: {names}.',
+  numbered:
+    'Some components had the same label, so their names now include a location or a number: {names}.',
   addresses: 'The diagram has no addresses for these hosts: {names}.',
   domains: 'The diagram does not show any regions, zones or racks, so none were added.',
   defaults:
     'Settings that a diagram does not show use their defaults: Kubernetes {version}, pod network {pods}, service network {services}, API server port 6443.',
   noApiName: 'The diagram has no DNS name for the API.',
-  plural: 'The label of {names} is plural but has no number. One of each was added.',
+  plural: 'The label of {names} is plural but does not say how many. One of each was added.',
   leftOut:
     'These shapes are not part of a control plane, so they and their connections were saved as notes: {names}.',
   notExpanded:
-    'The numbers in these labels would make the design too large. One of each was added: {names}.',
+    'The numbers in these labels would make the design too large, so only one of each was added: {names}.',
   unreadLines: 'These connections have no meaning in a design and were skipped: {lines}.',
   lineLabels: 'These connection labels were not used: {labels}.',
 });
