@@ -155,7 +155,7 @@ it('“We use round-robin DNS. Two sites are in Europe, and each master is in ra
   expect(await agent.call('design', { file, hosts: hosts(() => 'r1') })).toEqual({
     isError: true,
     text: expect.stringContaining(
-      'r1 is in dc1, not in dc2, and a location cannot be in both. Give each',
+      'r1 is already in dc1, so it cannot also be in dc2. If these are two different locations, give each',
     ),
   });
   await design(file, { hosts: hosts((n) => `dc${n}-r1`) });

@@ -70,7 +70,7 @@ const cases: readonly Case[] = [
       'Add a zone with one host',
       'Build a cluster in each zone instead of one across both',
       'Accept that losing a zone takes the API down',
-      'Keep most etcd members in one zone and snapshots in the other (if the first is lost, the API is down until you rebuild etcd manually)',
+      'Keep most etcd members in one zone and snapshots in the other (if the one with the members is lost, the API is down until you rebuild etcd manually)',
     ],
   },
   {
@@ -171,7 +171,7 @@ const cases: readonly Case[] = [
     asks: 'only two machines',
     goal: { zones: zonesWithRoom('room', 2), survive: surviveHosts(1), mostHosts: 2 },
     reason:
-      'To survive the loss of any one host, etcd needs three members on three hosts, because two must stay up for quorum. There is room for only two.',
+      'To survive the loss of any one host, etcd needs three members on three hosts, because two must stay up for quorum. You have room for only two of them.',
     remedies: [
       'Provide three hosts',
       'Add a small third host for a third etcd member (it needs a fast disk)',
@@ -182,14 +182,14 @@ const cases: readonly Case[] = [
     asks: 'four hosts in one room, any two may fail',
     goal: { zones: zonesWithRoom('room', 4), survive: surviveHosts(2), mostHosts: 4 },
     reason:
-      'To survive the loss of any two hosts, etcd needs five members on five hosts, because three must stay up for quorum. There is room for only four.',
+      'To survive the loss of any two hosts, etcd needs five members on five hosts, because three must stay up for quorum. You have room for only four of them.',
     remedies: ['Provide five hosts', 'Survive the loss of any one host instead of two'],
   },
   {
     asks: 'three zones, any two may fail',
     goal: { survive: { hosts: 1, zones: 2, hostToo: false }, mostHosts: 15 },
     reason:
-      'Three zones can be split into two groups of at most two. The cluster must survive the loss of either group, but only one group can have a majority of the etcd members.',
+      'Three zones can be split into two groups of at most two. To survive the loss of either group, etcd would need a majority of its members in each, which is impossible.',
     remedies: ['Survive the loss of any one zone instead of two'],
   },
   {
@@ -199,7 +199,7 @@ const cases: readonly Case[] = [
       survive: { hosts: 2, zones: 1, hostToo: false },
     },
     reason:
-      'To survive the loss of any two hosts and any one zone, etcd needs five members on five hosts, because three must stay up for quorum. At most two of them can be in any one zone, so there is room for only four.',
+      'To survive the loss of any two hosts and any one zone, etcd needs five members on five hosts, because three must stay up for quorum. To keep quorum, no zone may have more than two of the members, so you have room for only four in total.',
     remedies: [
       'Add a zone with one host',
       'Provide five hosts, spread across more zones',

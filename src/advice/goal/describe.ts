@@ -53,13 +53,13 @@ const fronts = localizedTexts({
 const externalEtcd = localizedTexts({ text: '{parts} etcd runs on {number} separate hosts.' });
 
 const reasons = localizedTexts({
-  fewer: 'Choose this if using fewer hosts matters more to you than this design’s problems.',
+  fewer: 'This design has problems. Choose it only if using fewer hosts matters more to you.',
   hosts: 'Choose this to survive a host failure while another host is being upgraded.',
   zones: 'Choose this to survive the loss of more than one {zone}.',
   hostToo: 'Choose this to survive a host failure while a {zone} is down.',
   shared: 'Choose this if one master cannot handle all API requests.',
   separate: 'Choose this if the load balancers must keep running while you rebuild masters.',
-  dns: 'Choose this if you only have plain DNS, and kubectl outside the cluster must also fail over.',
+  dns: 'Choose this if your DNS has no health checks, and you need failover for kubectl outside the cluster too.',
   'dns-checked': 'Choose this if your DNS service can run health checks on the masters.',
   outside: 'Choose this if your company runs a load balancer that fails over between sites.',
   etcd: 'Choose this if busy API servers slow down the etcd disks.',

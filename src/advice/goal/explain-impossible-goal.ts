@@ -45,7 +45,7 @@ const texts = localizedTexts({
   twoZones:
     'With two {zones}, one of them always has at least half of the etcd members. If that one fails, etcd loses quorum.',
   split:
-    '{All} {zones} can be split into two groups of at most {size}. The cluster must survive the loss of either group, but only one group can have a majority of the etcd members.',
+    '{All} {zones} can be split into two groups of at most {size}. To survive the loss of either group, etcd would need a majority of its members in each, which is impossible.',
   hostTooOfThree:
     'Even with seven etcd members, losing one {zone} leaves only a bare majority in the other two. If one more host fails, etcd loses quorum.',
   hostToo:
@@ -54,8 +54,9 @@ const texts = localizedTexts({
     'A seven-member etcd cluster survives the loss of three hosts. More members make etcd slower, not safer.',
   need: 'To survive the loss of {losses}, etcd needs {voters} members on {voters} hosts, because {rest} must stay up for quorum. {limit}',
   allowed: 'Your limit is {number}.',
-  room: 'There is room for only {number}.',
-  share: 'At most {share} of them can be in any one {zone}, so there is room for only {number}.',
+  room: 'You have room for only {number} of them.',
+  share:
+    'To keep quorum, no {zone} may have more than {share} of the members, so you have room for only {number} in total.',
   and: '{one} and {next}',
   hosts: 'any {number} {count|host|hosts}',
   zones: 'any {number} {zones}',

@@ -27,7 +27,7 @@ const texts = localizedTexts({
   oneMaster:
     'Run one master and copy its snapshots to the other host (losing the master takes the API down, and a restore loses the latest changes)',
   mainZone:
-    'Keep most etcd members in one {zone} and snapshots in the other (if the first is lost, the API is down until you rebuild etcd manually)',
+    'Keep most etcd members in one {zone} and snapshots in the other (if the one with the members is lost, the API is down until you rebuild etcd manually)',
 });
 
 /**

@@ -13,7 +13,7 @@ const texts = localizedTexts({
   label: 'Paste {count} {count|row|rows}',
   noName:
     'Nothing can be pasted, because there is no name column. Select the column that contains the names, or add one with the header “name”.',
-  twice: 'Row {row} already sets this for {name}. Keep only one of the two rows.',
+  twice: 'Row {row} already lists {name} with the same role. Keep only one of the two rows.',
 });
 
 /** The name of the undo step. */

@@ -47,27 +47,27 @@ export const serviceKinds: Readonly<Record<ServiceKind, ServiceKindTraits>> = {
     title: { en: 'HTTP proxy' },
     words: ['http proxy', 'web proxy', 'egress proxy', 'forward proxy', 'squid', 'http 代理'],
     from: ['hosts 3128'],
-    impact: { en: 'Hosts cannot download images or packages through it.' },
+    impact: { en: 'Hosts cannot download images or packages through this proxy.' },
   },
   identity: {
     title: { en: 'Identity provider' },
     words: ['identity', 'idp', 'oidc', 'sso', 'keycloak', 'dex', 'okta', 'entra id', '身份认证'],
     from: ['masters 443', 'admins 443'],
-    impact: { en: 'Users cannot sign in through it. Client certificates still work.' },
+    impact: { en: 'Users cannot sign in through this provider. Client certificates still work.' },
   },
   backup: {
     title: { en: 'Backup', as: 'service' },
     words: ['backup', 'backups', '备份'],
     from: ['etcd 443'],
     impact: {
-      en: 'New backups cannot be stored there, and existing ones cannot be restored from it.',
+      en: 'New backups cannot be stored on this service, and existing ones cannot be restored from it.',
     },
   },
   dns: {
     title: { en: 'DNS' },
     words: ['dns'],
     from: ['hosts udp/53 tcp/53'],
-    impact: { en: 'Hosts cannot resolve names through it.' },
+    impact: { en: 'Hosts cannot resolve names through this DNS service.' },
   },
   time: {
     title: { en: 'NTP' },

@@ -24,7 +24,7 @@ it.each([
   ['not an IP address', 'a1,master,10.0.0.300,'],
   ['only one address', 'api,vip,10.0.0.1 10.0.1.1,'],
   ['not a port', 'a1,lb,,70000'],
-  ['already sets', 'b1,worker,,'],
+  ['already lists', 'b1,worker,,'],
 ])('refuses a row only with “%s”', (reason, row) => {
   const { rows, after } = planHostImport(empty, `name,role,ip,port\nb1,worker,,\n${row}`);
   expect(rows[1]!.problems.map((each) => renderMessage(each.message, 'en'))).toEqual([

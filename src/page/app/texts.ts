@@ -30,7 +30,7 @@ export const texts = {
   },
   diskChanged: {
     title: '{file} changed on disk',
-    text: 'The file changed on disk while you were editing the design here. Nothing was overwritten. Whichever one you discard is saved as a version.',
+    text: 'The file changed on disk while you were editing the design here. Nothing was overwritten. Choose which to keep, and the other is saved as a version.',
     theirs: 'Load the file',
     mine: 'Overwrite the file',
     both: 'Save mine as…',

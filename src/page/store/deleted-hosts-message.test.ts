@@ -49,6 +49,6 @@ it('names only the addresses of hosts that become appliances', () => {
   const was = store.getState();
   was.dispatch(planSwitchOption(indexTopology(design), [], 'software', 'external', [])!.command);
   expect(renderMessage(deletedHostsMessage(was, store.getState())!, 'en')).toMatch(
-    /^Quorate does not store an appliance’s own addresses\. .* 10\.0\.0\.11, 10\.0\.0\.12\.$/,
+    /^These addresses were removed, because .* an appliance’s devices: 10\.0\.0\.11, 10\.0\.0\.12\.$/,
   );
 });

@@ -106,7 +106,7 @@ describe('deleting', () => {
 
   it('refuses a service from a setting, but not the rest of the selection', () => {
     expect(() => removeCommand(withProxy, ['service:http proxy'])).toThrow(
-      'comes from a cluster setting',
+      'is defined by a cluster setting',
     );
     const after = edited(withProxy, removeCommand(withProxy, ['service:http proxy', 'host-tools']));
     expect(after.hosts).toHaveLength(2);

@@ -79,7 +79,7 @@ it('leaves a master without etcd until its member is back', () => {
 it('rejects a link to the member of another master', () => {
   expect(() =>
     usesOf(ownMembersDesign(), { type: 'connect', from: 'master-1', to: 'etcd-2' }),
-  ).toThrow('one etcd endpoint list');
+  ).toThrow('a single etcd endpoint list');
 });
 
 it('names a new member after the host of its master, unless that name is neutral', () => {

@@ -49,7 +49,7 @@ it.each<[ServiceChange, RegExp]>([
 it('cannot delete what a setting specifies, but can give it an address', () => {
   const patch = { imageRegistry: 'img.shop.net' };
   const design = runCommands(base, { type: 'update-settings', part: 'cluster', patch });
-  expect(() => removeFirst(design)).toThrow(/comes from a cluster setting/);
+  expect(() => removeFirst(design)).toThrow(/is defined by a cluster setting/);
   const located = edit(design, 'Image registry', { addresses: ['10.9.0.4'] });
   expect(servicesOf(indexTopology(located))).toHaveLength(1);
 });

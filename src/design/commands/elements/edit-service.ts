@@ -22,7 +22,7 @@ const texts = localizedTexts({
     'A service can run only on hosts. Specify its hosts, or omit them for an external service.',
   link: '“{link}” is not a valid connection. Enter the other end followed by its ports, such as “nodes 443 udp/53”.',
   fromSetting:
-    '{name} comes from a cluster setting, so it cannot be deleted here. Clear that setting instead.',
+    '{name} cannot be deleted here, because it is defined by a cluster setting. To remove it, clear that setting.',
 });
 
 /** What changes about a service. An `undefined` value restores the default. */

@@ -28,7 +28,7 @@ import { describeSettingsLeftBehind } from './settings-left-behind.ts';
 
 const texts = localizedTexts({
   empty: 'Enter a subnet, such as 10.0.1.0/24.',
-  which: '{zone} uses {known}. Specify one of these subnets with “from”.',
+  which: '{zone} uses {known}. Use “from” to specify which subnet to change.',
   overlap:
     '{to} overlaps {other}, which is also in use. Enter a subnet that does not overlap it, or enter {other} to share it.',
   vip: '{vip} cannot fail over to {hosts}, which {count|is|are} outside its subnet. Move all hosts that share the VIP to one subnet, or use a DNS name as the endpoint.',

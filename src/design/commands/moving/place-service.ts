@@ -11,7 +11,7 @@ import { commandLabel } from '../labels/describe-command.ts';
 const texts = localizedTexts({
   several: 'Change {count} services',
   bySetting:
-    '{name} runs on this host because a setting refers to the host’s name or address. Change that setting instead.',
+    '{name} is shown on this host because a setting contains the host’s name or address. To move the service, change that setting.',
 });
 
 /** Plans one edit of a sequence, on the design after the earlier ones. Throws `EditRefusal`. */

@@ -11,7 +11,7 @@ import { locationsIn } from '../../model/storage.ts';
 
 const texts = localizedTexts({
   elsewhere:
-    '{name} is in {actual}, not in {wanted}, and a location cannot be in both. Give each location a unique name, or put the hosts in the same location.',
+    '{name} is already in {actual}, so it cannot also be in {wanted}. If these are two different locations, give each a unique name. Otherwise, put their hosts in the same location.',
   several: 'Several elements are named “{name}”. Use an ID: {ids}.',
 });
 

@@ -18,12 +18,12 @@ export const connectionTexts = localizedTexts({
   etcdMembers:
     'etcd members in the same cluster are connected automatically. To add a member, drop one on a host.',
   etcdBehindLoadBalancer:
-    'Masters balance their own requests across the etcd members. Connect the master directly to the etcd cluster.',
+    'etcd does not need a load balancer, because each master spreads its requests across the members. Connect the master directly to the etcd cluster.',
   stacked:
     'In the stacked cluster {cluster}, each master uses only the etcd member on its own host. Drop an etcd member on the master’s host instead.',
   ownMember: '{from} uses the stacked etcd member on its own host. Remove that member first.',
   oneList:
-    'kubeadm uses one etcd endpoint list for all masters, and each master currently uses only its local member. To make all masters use all members, connect {from} to {cluster}.',
+    'One master cannot use other etcd members on its own, because kubeadm has a single etcd endpoint list for all masters. To switch every master from its local member to all members, connect {from} to {cluster}.',
   otherCluster:
     '{from} already stores its data in {cluster}, and an API server can use only one etcd cluster. Remove that link first.',
   strayMember:
@@ -41,5 +41,5 @@ export const connectionTexts = localizedTexts({
   directTaken:
     '{from} already points to {target}, and a direct endpoint can have only one target. Remove that link first, or use a load balancer.',
   differentVips:
-    '{from} and {to} hold different VIPs. Connect the load balancer directly to the VIP that they should share.',
+    '{from} and {to} hold different VIPs. To make them share one, draw the link from a load balancer to that VIP.',
 });

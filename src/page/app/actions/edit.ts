@@ -51,7 +51,7 @@ const shapes = actionCondition(
   reasons.nothingSelected,
 );
 const copiable = actionCondition(hasSelectedShape, {
-  en: 'A device belongs to its load balancer. Duplicate the device, or drag it to another zone.',
+  en: 'A device cannot be copied or cut without its load balancer. Duplicate the device instead, or drag it to another zone.',
 });
 
 export const edit = {

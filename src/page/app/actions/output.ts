@@ -33,7 +33,7 @@ const texts = localizedTexts({
   mermaidRefused:
     'The browser blocked copying. Select the text in the Mermaid panel and copy it there.',
   notKept:
-    'The zip was downloaded, but this version of the design could not be saved in the browser. Keep the zip, so that you can plan changes from it later.',
+    'The zip was downloaded, but this version of the design could not be saved in the browser. Keep the zip: you will need it to plan later changes to the cluster.',
 });
 
 export const outputActions = ({ language, versions }: Services) =>

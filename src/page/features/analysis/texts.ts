@@ -12,7 +12,8 @@ export const texts = {
     pairs: '{count|This pair causes|These {count} pairs cause} nearly all of the downtime.',
     combinations: 'These {count} combinations cause nearly all of the downtime.',
   },
-  estimated: 'These shares are estimates until you enter measured figures under “Assumptions”.',
+  estimated:
+    'These shares of downtime are estimates. To refine them, enter your measured figures under “Assumptions”.',
   click: 'Click one to see what happens.',
   cause: { en: 'Cause', as: 'of downtime' },
   down: 'Downtime a year',

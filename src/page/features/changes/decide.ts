@@ -21,7 +21,7 @@ const texts = localizedTexts({
   beforeAccept: 'Before the changes from “{name}”',
   beforeUndo: 'Before restoring “{name}”',
   along:
-    'This also applied to {count} other {count|change|changes}, because the changes depend on each other.',
+    '{count} other {count|change was|changes were} included, because the changes depend on each other.',
   notKept:
     'The previous state could not be saved as a version ({error}). You can still restore it with Undo.',
 });

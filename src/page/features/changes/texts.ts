@@ -63,9 +63,9 @@ export const texts = {
     unreadable: 'The versions cannot be read ({error}). The design itself is not affected.',
     unchanged: 'The version could not be changed ({error}). Nothing was lost. Try again.',
     answerNotKept:
-      'Your answer could not be saved in this browser ({error}). Next time, check the version under “From”.',
+      'Your answer could not be saved in this browser ({error}). Next time you plan a change, check that “From” shows the version that your cluster is running.',
     targetNotKept:
-      'The plan’s target could not be saved as a version ({error}). Save the design to a file, and start your next plan from that file.',
+      'The design that this plan leads to could not be saved as a version ({error}). Save the design to a file, and start your next plan from that file.',
     tooMany:
       'This design already has {count} {count|version|versions}. Delete {count|it|one} first.',
     notKept:

@@ -14,11 +14,11 @@ export const texts = {
   evidence: 'What the files say',
   shapes: 'How each shape was read',
   edited:
-    'You have edited the design, and a correction here would overwrite your edits. Undo them first.',
+    'A correction here would overwrite the edits that you have made since the import. Undo those edits first.',
   editedDiagram: {
     title: '{file}: open the embedded design, or read the shapes?',
     choices:
-      'The embedded design is complete, but does not include the edits made to the diagram. The shapes include those edits, but most settings are missing from them.',
+      'The diagram was edited after it was exported. The embedded design has all settings, but not those edits. The shapes have the edits, but are missing most settings.',
     design: 'Open embedded design',
     drawing: 'Read drawing',
   },

@@ -148,5 +148,7 @@ it('explains why the hosts file cannot help masters reach themselves', () => {
       .build(),
     ({ endpoints }) => endpoints[0]!,
   );
-  expect(page.container.textContent).toContain('Needs the same port as the API servers.');
+  expect(page.container.textContent).toContain(
+    'This option works only if the load balancer uses the same port as the API servers.',
+  );
 });

@@ -5,7 +5,7 @@ import type { Workspace } from './workspace.tsx';
 const texts = localizedTexts({
   link: 'Link copied. It contains the full design, and nothing is stored on a server.',
   embed:
-    'Embed code copied. It does not include the design, so copy it again after you change the design.',
+    'Embed code copied. It contains only a picture, so copy it again whenever you change the design.',
   long: 'Link copied ({length} characters). Some chat and email apps truncate links over 2,000 characters. Test it after pasting, or send the design file from Export.',
   linkOnlyHere:
     'Link copied. It works only on this computer, because Quorate is running locally. To share with others, send the design file or a picture from Export.',

@@ -11,7 +11,7 @@ export const texts = {
   impact: 'Without it:',
   hosts: {
     label: 'Runs on',
-    none: 'External: it does not run on any host in this design, so it is not affected if one of them is lost.',
+    none: 'External: this service does not run on any host in this design, so losing one of those hosts does not affect it.',
     add: 'Add a host',
     choose: 'Choose a host',
     remove: 'Remove from {name}',
