@@ -151,7 +151,7 @@ test('a folder is chosen by keyboard, and says what its import left out', async 
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
   await verdict.root.getByRole('button', namedBy('verdict:incomplete.label')).click();
   await expect(page.getByRole('region', { name: /^Not confirmed: 1 item from/ })).toContainText(
-    '10.0.0.10 may belong to a host or the VIP, and was not used. notes.txt:1',
+    'Quorate did not use 10.0.0.10, which may be the address of a host or the VIP. notes.txt:1',
   );
 });
 

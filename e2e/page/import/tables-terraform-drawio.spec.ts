@@ -40,7 +40,7 @@ test('the preview names a hidden row, and one tick confirms it with the names of
   const dialog = designer.page.getByRole('dialog');
   await expect(dialog).toContainText('The hidden or struck-through row 5 was not used.');
   const apply = dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 3 }));
-  await expect(dialog).toContainText('these hosts belong to one cluster');
+  await expect(dialog).toContainText('assumes that they belong to one cluster');
   const confirm = dialog.getByRole('checkbox', namedBy('hosts:paste.confirm'));
   await expect(confirm).not.toBeChecked();
   await expectAccessible(designer, 'points to confirm', '[role=dialog]');
@@ -117,7 +117,7 @@ test('a folder with an unused VIP is not confirmed until the user confirms it', 
   await sign.click();
   const list = page.getByRole('region', { name: /^Not confirmed/ });
   await expect(list).toContainText(
-    '10.0.0.10 may belong to a host or the VIP, and was not used. notes.txt:1',
+    'Quorate did not use 10.0.0.10, which may be the address of a host or the VIP. notes.txt:1',
   );
   await expectAccessible(designer, 'incomplete import');
   await list.getByRole('button', namedBy('problems:confirmImport')).press('Enter');

@@ -54,7 +54,7 @@ test('the main job, while an agent, an editor, git and a second browser change t
   const designer = await open(copy, page);
   const { canvas, changes } = designer;
   await expect(designer.verdict.survives('zone')).toBeVisible();
-  expect(copy.printed).toContain('keeps separate storage');
+  expect(copy.printed).toContain('stores data separately for each port');
   expect(page.url()).not.toContain('#');
 
   await rename(designer, 'zone-a', 'fra');

@@ -262,7 +262,7 @@ describe('quorate render --update', () => {
     writeFileSync(at('README.md'), readme(''));
     const { status, err } = await quorate('render', '--update', '--view', 'etcd', at('README.md'));
     expect(status).toBe(2);
-    expect(err).toContain('Set it in the first line of the block');
+    expect(err).toContain('Set this option in the comment that opens the diagram’s block');
   });
 });
 

@@ -41,7 +41,7 @@ describe('quorate render', () => {
       expect((await runCli(`render single-master ${options}`)).out).not.toContain('quorate1:');
     const asked = await runCli('render single-master --design --no-addresses');
     expect(asked.out).toContain('quorate1:');
-    expect(asked.err).toContain('still contains all addresses');
+    expect(asked.err).toContain('embedded in it, including all addresses');
     expect((await runCli('render single-master --no-addresses')).err).toBe('');
   });
 

@@ -17,7 +17,7 @@ const texts = localizedTexts({
   wrote: 'Wrote {count} {count|file|files} to {output}.',
   absent: 'These files were not generated, because the design is incomplete:',
   fill: 'To enter the real values, run:',
-  values: 'To see the commands that enter the real values, run:',
+  values: 'To find out how to enter the real values, run:',
   errors: 'Do not install these files. The design has {count} {count|error|errors}.',
   again: 'After you have changed the design, export it again:',
   run: 'Next, read README.md in {output}. Then run:',

@@ -40,8 +40,9 @@ const texts = localizedTexts({
   noMermaid:
     '--view canvas is a picture, so it cannot be output as Mermaid text. Use --format svg, png, pdf, html, drawio, markdown, asciidoc or hugo, or choose another view.',
   needsPage:
-    '--format {format}: the page links to its picture, which must be saved next to it. Specify the page file with -o, for example -o page.{extension}, or use --format svg.',
-  sameName: '{output} is already the picture’s file name. Choose another name for the page.',
+    '--format {format} writes a page and a separate picture file, which must be saved side by side. Specify the page file with -o, for example -o page.{extension}, or use --format svg.',
+  sameName:
+    'The page cannot be saved as {output}, because its picture uses that name. Choose another name for the page.',
 });
 
 /** Options that only the drawing of the canvas has. */

@@ -45,10 +45,10 @@ export const faultTexts = {
     en: '{place}: the k0s VIP {about} is for external clients. The workers probably connect to a single master, and lose API access if it fails. Turn on nodeLocalLoadBalancing.',
   },
   'lease-through-vip': {
-    en: '{place}: kube-vip {about} requests its lease through its own VIP, so no other master can take over the VIP. Use a later version.',
+    en: '{place}: kube-vip {about} requests its lease through the VIP itself, so if the VIP holder fails, no other master can take over the VIP. Use a later version.',
   },
   'lease-through-service': {
-    en: '{place}: kube-vip renews its lease through any master, so it keeps the VIP when its own API server stops. Set KUBERNETES_SERVICE_HOST to 127.0.0.1 and KUBERNETES_SERVICE_PORT to {about}.',
+    en: '{place}: kube-vip can renew its lease through any master, so a master keeps the VIP even after its own API server stops. Set KUBERNETES_SERVICE_HOST to 127.0.0.1 and KUBERNETES_SERVICE_PORT to {about}.',
   },
   'masters-unchecked': {
     en: '{place}: “check” is not set on {about}, so the load balancer keeps sending clients there after a failure.',
@@ -60,13 +60,13 @@ export const faultTexts = {
     en: '{place}: “{about}” has “stats admin” but no “stats auth”, so anyone who can reach it can disable masters.',
   },
   'nat-between-masters': {
-    en: '{place}: LVS uses NAT to forward from one master to the others. Their replies bypass LVS, so only the API server on the VIP holder responds. Use HAProxy, or check kube-apiserver with track_script.',
+    en: '{place}: LVS uses NAT to forward from one master to the others. Their replies bypass LVS and are lost, so only the API server on the VIP holder responds. Use HAProxy, or check kube-apiserver with track_script.',
   },
   'port-not-forwarded': {
     en: '{place}: the load balancer does not listen on {about}. The installer also needs that port, so nodes cannot join through the load balancer.',
   },
   'started-by-api': {
-    en: '{place}: keepalived runs as a DaemonSet, but the kubelets need its VIP {about} to start it. If all masters are shut down, no host holds the VIP when they restart. Use a static pod or a system service.',
+    en: '{place}: keepalived runs as a DaemonSet, but the kubelets cannot start it until they can reach the VIP {about}, which keepalived provides. If all masters are shut down, no host holds the VIP when they restart. Use a static pod or a system service.',
   },
   'vrrp-differs': {
     en: '{place}: the hosts have different values for {about}. They ignore each other’s VRRP advertisements, so each of them holds the VIP.',
@@ -96,10 +96,10 @@ export const faultTexts = {
     en: '{place}: the file defines vrrp_instance “{about}” twice. keepalived ignores the second one and all its settings. Remove or rename it.',
   },
   'not-a-node': {
-    en: '{place}: the files contradict each other. “{about}” is in the first file but not in the node list, so it is treated as failed. Either it has not joined yet, or it was deleted. If it was deleted, also remove its etcd member, which still counts towards quorum.',
+    en: '{place}: the files contradict each other. “{about}” is in the first of these files, but not in the node list in the second, so it is treated as failed. Either it has not joined yet, or it was deleted. If it was deleted, also remove its etcd member, which still counts towards quorum.',
   },
   'deleted-node': {
-    en: '{place}: “{about}” was deleted, but is still listed in the first file. Remove its etcd member, which still counts towards quorum.',
+    en: '{place}: the node “{about}” was deleted, but is still listed in the first of these files. Remove its etcd member, which still counts towards quorum.',
   },
   'not-ready': {
     en: '{place}: the node “{element}” was not ready, so it is treated as failed. This status reflects only the kubelet. Check whether the host and its other processes are running.',

@@ -19,7 +19,7 @@ export const externalFive: Template = {
   id: 'external-5-5-3-zones',
   title: { en: 'External etcd, three zones' },
   description: {
-    en: 'Masters and etcd scale independently: five of each in three zones, for large clusters.',
+    en: 'Five masters and five separate etcd hosts in three zones, so that each layer scales independently in a large cluster.',
   },
   good: true,
   build: () =>

@@ -5,7 +5,7 @@ export const stackedFive: Template = {
   id: 'stacked-5-2-2-1',
   title: { en: 'Five stacked masters, 2+2+1' },
   description: {
-    en: 'Five masters with their etcd members in three zones.',
+    en: 'Five masters, each with its own etcd member, spread across three zones.',
   },
   good: true,
   build: () =>

@@ -219,7 +219,7 @@ describe('a host that is not a node any longer counts as failed', () => {
     });
     const [file = ''] = Object.keys(files);
     const found = problems.find((text) => text.includes('contradict'));
-    expect(found).toContain(`“${gone}” is in the first file`);
+    expect(found).toContain(`“${gone}” is in the first of these files`);
     expect(found).toMatch(`${file.split('/').at(-1)}:`);
     expect(found).toContain('nodes.json:');
     expect(unknown).toContain('host-state');
@@ -236,7 +236,7 @@ describe('a host that is not a node any longer counts as failed', () => {
       'haproxy.cfg': config,
       'nodes.json': nodeListJson('m0', 'm1'),
     });
-    expect(problems).toContainEqual(expect.stringContaining('“m2” is in the first file'));
+    expect(problems).toContainEqual(expect.stringContaining('“m2” is in the first of these files'));
   });
 
   it('but not an external etcd, whose hosts never are nodes', async () => {
