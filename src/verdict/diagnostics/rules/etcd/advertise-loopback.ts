@@ -12,11 +12,11 @@ export const rule = defineRule({
   severity: 'error',
   title: 'etcd advertises an unreachable address',
   says: {
-    own: '“{cluster}” advertises {url} ({option}), so other hosts connect to themselves instead of to the member.',
+    own: '“{cluster}” advertises {url} ({option}). Other hosts that use this address connect to themselves instead of to the etcd member.',
     alone:
       'The only member of “{cluster}” advertises {url} ({option}), so no other master can join.',
   },
-  why: 'Members and clients connect to the advertised URLs. A loopback or unspecified address points each of them to its own host.',
+  why: 'Members and clients connect to the advertised URLs. With an address such as 127.0.0.1 or 0.0.0.0, each of them connects to its own host instead.',
   remedy:
     'Advertise each host’s own address, as the bundle does. If a member is already running, also update its peer URL with “etcdctl member update”.',
   field: 'options',

@@ -15,7 +15,7 @@ export const rule = ruleOnEtcd({
   says: {
     even: '“{cluster}” has {count} voting members and needs {quorum} for quorum. It tolerates {tolerance} {tolerance|failure|failures}, the same as a cluster of {fewer}.',
   },
-  why: 'The extra member raises the quorum size without improving fault tolerance. If a network partition splits the members into equal halves, neither side has quorum.',
+  why: 'With an even number of members, the last one makes the quorum larger without improving fault tolerance. If a network partition splits the members into equal halves, neither side has quorum.',
   remedy: 'Add or remove one member to get an odd number.',
   weakPoint: 'hosts',
   references: [references.etcdFaqOdd, 'Measured: 4 voters, 2 lost, writes stop'],

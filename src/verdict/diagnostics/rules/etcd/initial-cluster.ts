@@ -23,7 +23,7 @@ export const rule = ruleOnEtcd({
   },
   why: 'On its first start, a member looks up its own name and peer URL in initial-cluster. All members must have the same list.',
   remedy:
-    'Make the flag list exactly the members in the design. If you use the etcd files from the bundle, remove the flag instead.',
+    'List exactly the design’s etcd members in initial-cluster. If you use the etcd files from the bundle, remove the flag instead.',
   field: 'options',
   brief: { en: 'initial-cluster does not match the etcd members' },
   references: [

@@ -17,7 +17,7 @@ export const rule = ruleOnEtcd({
     off: '“{cluster}” has {options} turned off, so anyone on the network can control the cluster.',
   },
   why: 'TLS alone only encrypts the traffic. To control who can read, write or join as a member, etcd must also require certificates from the etcd CA.',
-  remedy: 'Set both flags to true, as the bundle does.',
+  remedy: 'Set client-cert-auth and peer-client-cert-auth to true, as the bundle does.',
   field: 'options',
   references: [references.etcdSecurity],
   wrong: (cluster) => {

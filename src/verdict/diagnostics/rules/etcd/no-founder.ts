@@ -6,7 +6,7 @@ export const rule = ruleOnEtcd({
   severity: 'warning',
   title: 'Servers may not form a single cluster',
   says: {
-    none: 'In the imported files, no server initialises etcd for all the others to join. New servers installed with these files will not form a single cluster.',
+    none: 'The imported files do not set up a first server that initialises etcd and that all the others join. If you install new servers from these files, they will not form a single cluster.',
   },
   why: 'Without cluster-init, the first k3s server uses SQLite, and other servers cannot join it. Any server that is not configured to join another one starts its own cluster.',
   remedy:

@@ -14,7 +14,7 @@ export const rule = ruleOnEtcd({
   says: {
     off: '“{cluster}” has pre-vote turned off. A disconnected member will force a new election when it reconnects.',
   },
-  why: 'A disconnected member keeps increasing its Raft term. Without pre-vote, the other members must accept that term when it reconnects, and writes stall while they elect a leader.',
+  why: 'Without pre-vote, a disconnected member keeps increasing its Raft term. When it reconnects, its higher term forces the leader to step down, and writes stall until a new leader is elected.',
   remedy: 'Turn pre-vote on.',
   field: 'options',
   references: [

@@ -21,7 +21,7 @@ export const rule = defineRule({
   },
   why: 'etcd 3.6 removed the v2 API and its proxy. etcd 3.7 removed the old discovery service and all “experimental” flags. Settings that use the removed flags have no effect.',
   remedy:
-    'Replace the flag with its new name in etcd 3.6, or with its feature gate. If it has neither, remove it.',
+    'Replace the flag with the renamed flag or feature gate that etcd 3.6 introduced for it. If there is no replacement, remove the flag.',
   field: 'options',
   references: [
     references.etcdUpgrade36,

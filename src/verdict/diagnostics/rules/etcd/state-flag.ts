@@ -11,11 +11,11 @@ export const rule = defineRule({
     existing:
       'The members of “{cluster}” are set to join an existing cluster, but no cluster exists yet, so none of them will start.',
     joiner:
-      '{members} must join “{cluster}” after it is created, but initial-cluster-state is set to create a new cluster, so joining will fail.',
+      '{members} must join “{cluster}” after the cluster is created. This will fail, because initial-cluster-state is set to create a new cluster.',
   },
-  why: 'Members that create the cluster need “new”, and members that join it later need “existing”. If all members get the same value, it is wrong for some of them.',
+  why: 'initial-cluster-state must be “new” on members that create the cluster, and “existing” on members that join later. One value cannot suit both.',
   remedy:
-    'Remove the flag. The bundle or the installer sets it for each member. If the cluster already exists, enter its running version.',
+    'Remove the initial-cluster-state flag, because the bundle or the installer sets it for each member. If the cluster already exists, enter the etcd version that it runs.',
   field: 'options',
   references: [
     references.etcdReconfiguration,

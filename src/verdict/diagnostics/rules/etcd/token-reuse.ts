@@ -23,8 +23,8 @@ export const rule = ruleOnDesign({
     shared:
       '{clusters} have the same token {token}, so members of one could join the other by mistake.',
   },
-  why: 'etcd derives cluster and member IDs from the token. An old member with the same token and address is mistaken for a member of the new cluster.',
-  remedy: 'Remove the token. The bundle generates one from the members of each cluster.',
+  why: 'etcd derives cluster and member IDs from the token. If a new cluster reuses a token and an address, a member of the old cluster can be mistaken for one of its own.',
+  remedy: 'Remove the token. The bundle then generates one for each cluster, based on its members.',
   field: 'options',
   references: [
     references.etcdClustering,

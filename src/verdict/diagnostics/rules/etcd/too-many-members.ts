@@ -10,7 +10,9 @@ const thresholds = {
    */
   members: {
     value: 7,
-    about: { en: 'number of voting members that triggers a note (any more trigger a warning)' },
+    about: {
+      en: 'number of voting members that triggers a note (a higher number triggers a warning)',
+    },
   },
 } as const;
 

@@ -16,7 +16,7 @@ export const rule = ruleOnEtcd({
   says: {
     two: 'The etcd cluster “{cluster}” has two voting members. Both must be up, so it fails more often than a single-member cluster.',
     learner:
-      'The etcd cluster “{cluster}” has two voting members, so it loses quorum if either one fails. Learners do not vote.',
+      'The etcd cluster “{cluster}” has two voting members, so it loses quorum if either one fails. Learners do not count towards quorum.',
   },
   why: 'A two-member cluster needs both members for quorum. Like a single member, it cannot tolerate any failure, but it has twice as many members that can fail.',
   remedy:

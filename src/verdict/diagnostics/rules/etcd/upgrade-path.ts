@@ -29,7 +29,7 @@ export const rule = ruleOnEtcd({
     kubeadm:
       'kubeadm upgrades “{cluster}” directly from etcd {running} to {version}, but the etcd upgrade guide requires {least} or later as the starting version.',
   },
-  why: 'Older 3.5 patch releases keep two copies of the member list, which can differ, and 3.6 switches to reading the other copy. Older 3.6 patch releases may not work alongside 3.7.',
+  why: 'Older 3.5 patch releases keep two copies of the member list, which can get out of sync. etcd 3.6 reads a different copy than 3.5 does, so the upgrade can change the membership. Older 3.6 patch releases may not work alongside 3.7.',
   remedy:
     'Upgrade to the latest patch release of each minor version in turn, one member at a time. After each member, wait until all are healthy. If kubeadm skips a required patch release, try the upgrade on a test cluster first.',
   field: 'runningVersion',

@@ -10,10 +10,10 @@ export const rule = ruleOnVip({
   says: {
     vip: 'The health check for “{endpoint}” tests the VIP itself. If the VIP holder fails, the check fails on every host, so no host can take over.',
     apiServer:
-      'The health check for “{endpoint}” tests a kube-apiserver instead of the load balancer. As a result, the VIP fails over when the API is busy, but not when the load balancer fails.',
+      'The health check for “{endpoint}” tests a kube-apiserver instead of the load balancer. As a result, a busy API server triggers a VIP failover, but a failed load balancer does not.',
   },
   why: 'The health check must show whether the local host can forward requests. Deciding which masters are healthy is the load balancer’s job.',
-  remedy: 'Check the local load balancer (/alive on 127.0.0.1:8404).',
+  remedy: 'Point the health check at the local load balancer (/alive on 127.0.0.1:8404).',
   weakPoint: 'setting',
   field: 'check',
   references: [

@@ -12,7 +12,7 @@ export const rule = ruleOnCloudBalancer({
     oneZone:
       '“{endpoint}” runs only in {zone}, but the masters are in {zones}. If {zone} is lost, clients cannot reach any master through this load balancer.',
   },
-  why: 'If the load balancer’s zone fails, the API is unreachable, even if masters in other zones are healthy. Providers also offer a lower SLA: AWS commits to 99.9% in one zone and 99.99% across several.',
+  why: 'If the load balancer’s zone fails, the API is unreachable, even if masters in other zones are healthy. The SLA for a single zone is also lower: AWS commits to 99.9% in one zone and 99.99% across several.',
   remedy:
     'Extend the load balancer to every zone that has a master. If your provider does not support that, use a DNS name that points to the masters instead.',
   weakPoint: 'setting',

@@ -15,7 +15,7 @@ export const rule = defineRule({
     unknown:
       'The design does not specify how the address of “{endpoint}” fails over between sites. If it is tied to {site}, clients lose API access when that site is lost.',
   },
-  why: 'Routers send the traffic for an address to a single site. A device in another site can take over only through a stretched subnet, a route change or a DNS update.',
+  why: 'Routers send the traffic for an address to a single site. A load balancer device in another site can take over only through a stretched subnet, a route change or a DNS update.',
   remedy:
     'Ask the network team to set up failover between the sites, then set “Failover between sites” on the load balancer. If that is not possible, use a DNS name.',
   remedies: { address: 'Enter the load balancer’s DNS name as its address.' },

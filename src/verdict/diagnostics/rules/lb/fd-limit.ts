@@ -25,7 +25,7 @@ export const rule = defineRule({
     nginx:
       '“{loadBalancer}” has an open file limit of {files}, but needs {needed} for {connections} connections. NGINX will reject clients before it reaches its connection limit.',
   },
-  why: 'Each connection needs two file descriptors, one per side. HAProxy raises its limit at startup, and exits if it cannot.',
+  why: 'Each connection needs two file descriptors: one for the client and one for the master. HAProxy raises its open file limit at startup, and exits if it cannot.',
   remedy: 'Raise the service’s open file limit (LimitNOFILE), or allow fewer connections.',
   field: 'fileLimit',
   references: [

@@ -14,7 +14,7 @@ export const rule = ruleOnEndpoint({
   },
   why: 'kube-vip elects the VIP holder through a Kubernetes Lease, and Talos does so through etcd. With keepalived, the hosts elect the holder among themselves, so the VIP stays up when etcd is down.',
   remedy:
-    'This is expected. Keep direct access to one master (its own address and an admin kubeconfig), in case quorum is lost.',
+    'This is expected. In case etcd loses quorum, make sure that you can reach one master directly, using its own address and an admin kubeconfig.',
   folds: 'expected',
   references: [
     'kube-vip issue 1176 (no quorum, no address: expected behaviour): https://github.com/kube-vip/kube-vip/issues/1176',

@@ -9,7 +9,7 @@ export const rule = defineRule({
   says: {
     http: '“{loadBalancer}” is in HTTP mode. Client certificates do not reach kube-apiserver, so kubelets, controllers and administrators cannot authenticate.',
   },
-  why: 'Kubernetes identifies its clients by their certificates, which only the server that terminates TLS can see. haproxy -c accepts HTTP mode without a warning.',
+  why: 'Kubernetes identifies its clients by their certificates. In HTTP mode, the load balancer terminates TLS, so kube-apiserver never sees them. haproxy -c does not warn about this.',
   remedy: 'Use TCP mode.',
   field: 'mode',
   references: [references.kubeadmConsiderations, 'Measured: haproxy -c (2.6) accepts “mode http”'],

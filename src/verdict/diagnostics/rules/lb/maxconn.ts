@@ -29,7 +29,7 @@ export const rule = ruleOnLoadBalancer({
   says: {
     few: '“{loadBalancer}” allows {connections} connections, but {nodes} nodes may need {needed}. Above the limit, kubelets have to wait.',
   },
-  why: 'One load balancer carries the connections from all nodes, and twice as many when they all reconnect. Connections above the limit wait in a queue, which looks like an outage to the node.',
+  why: 'A single load balancer must carry the connections from all nodes, and twice that number when they all reconnect. Connections above the limit wait in a queue, so the API appears to be down to those nodes.',
   remedy: 'Raise both the connection limit and the service’s open file limit.',
   field: 'maxConnections',
   references: [

@@ -14,14 +14,14 @@ export const rule = ruleOnLoadBalancer({
     passive:
       '“{loadBalancer}” is set to check /readyz, but open-source NGINX has no active health checks. A master that returns errors keeps getting requests.',
     closed:
-      '“{loadBalancer}” is set to check /readyz, but open-source NGINX has no active health checks, and /readyz may require credentials.',
+      '“{loadBalancer}” is set to check /readyz, but open-source NGINX has no active health checks. Another load balancer may not be able to check it either, because /readyz may require credentials.',
   },
   why: 'NGINX detects only failed connections. A kube-apiserver that cannot reach etcd still accepts connections, but returns an error for every request.',
   remedy:
-    'Use HAProxy. If every master uses all members of an external etcd cluster, a TCP check is enough.',
+    'Switch to HAProxy, which can check /readyz. Alternatively, if every master uses all members of an external etcd cluster, a TCP check is enough.',
   remedies: {
     closed:
-      'Use a TCP check. If you switch to HAProxy and /readyz requires credentials, checking it would take every master out of the pool.',
+      'Use a TCP check. Switching to HAProxy may not help: if /readyz requires credentials, HAProxy’s check would mark every master as down.',
   },
   explains: { losses: ['partial'], ifRunning: true },
   field: 'software',

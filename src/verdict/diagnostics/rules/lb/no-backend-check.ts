@@ -22,11 +22,11 @@ export const rule = ruleOnFailoverVip({
   title: 'VIP can stay on an isolated load balancer',
   says: {
     routed:
-      '“{endpoint}” and the masters are in different subnets. A load balancer that can no longer reach the masters keeps the VIP, because the health check only tests that it is running.',
+      '“{endpoint}” and the masters are in different subnets. If a load balancer loses its route to the masters, it keeps the VIP, because the health check only tests that the load balancer is running.',
   },
-  why: 'With a router in between, a load balancer can lose its connection to the masters but still reach the other load balancers. If the health check tests only the local process, the VIP does not fail over.',
+  why: 'If the masters are behind a router, a load balancer can lose its connection to them but still reach the other load balancers. If the health check tests only the local process, the VIP does not fail over.',
   remedy:
-    'Make the health check also test that a master is reachable (/ready on 127.0.0.1:8405). It must react more slowly than HAProxy’s own checks.',
+    'Make the VIP health check also test that a master is reachable (/ready on 127.0.0.1:8405). This check must react more slowly than HAProxy’s own checks.',
   field: 'check',
   references: ['Quorate, simulation of a cut between load balancers and masters'],
   wrong: ({ endpoint, settings, members }, { index }) =>

@@ -9,7 +9,7 @@ export const rule = ruleOnNodeProxy({
   title: 'Proxy and masters use different ports',
   says: {
     differ:
-      '“{endpoint}” listens on port {port} on each worker, but the masters listen on {masters}. kubeadm configures the same port for all nodes, so the exported proxy uses {masters} instead.',
+      '“{endpoint}” is set to listen on port {port} on each worker, but the masters listen on {masters}. kubeadm configures the same API port for all nodes, so the exported proxy listens on {masters} instead.',
   },
   why: 'controlPlaneEndpoint has only one port. Workers use it to reach their local proxy, and each master uses it to reach its own API server.',
   remedy: 'Set the proxy to the same port as the API servers.',

@@ -7,7 +7,7 @@ export const rule = ruleOnVip({
   title: 'nopreempt with state MASTER',
   says: {
     cleared:
-      '“{endpoint}” starts as MASTER on its first host, so keepalived ignores nopreempt there. When that host recovers, it takes the VIP back, which causes a second interruption.',
+      '“{endpoint}” starts as MASTER on its first host, so keepalived ignores nopreempt there. When that host recovers from a failure, it takes the VIP back, which interrupts connections a second time.',
   },
   why: 'keepalived supports nopreempt only in state BACKUP. In state MASTER, it logs a warning and ignores the option, so connections are interrupted again each time the host recovers.',
   remedy: 'Start as BACKUP on every host, or let the first host take the VIP back.',

@@ -17,7 +17,7 @@ export const rule = defineRule({
   },
   why: 'Both processes bind to all of the host’s addresses, so the second one to start fails with “Address already in use”. haproxy -c does not detect this.',
   remedy:
-    'On masters, use another port for the load balancer, such as 8443, and use that port for the API endpoint.',
+    'If the load balancer runs on the masters, give it another port, such as 8443, and use that port for the API endpoint.',
   brief: { en: 'two processes on one host use port {port}' },
   field: 'port',
   references: [

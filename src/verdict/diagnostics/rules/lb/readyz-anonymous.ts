@@ -10,14 +10,14 @@ export const rule = defineRule({
   title: 'API server rejects health checks',
   says: {
     probes:
-      'The API servers reject requests without credentials (anonymous-auth=false). kubeadm’s probes do not send any, so the kubelet keeps restarting the API servers.',
+      'The API servers reject requests without credentials (anonymous-auth=false). kubeadm’s health probes have no credentials, so they fail and the kubelet keeps restarting the API servers.',
     installer:
       '“{loadBalancer}” checks /readyz, but {installer} returns 401 to requests without credentials, so every master is marked as down.',
     flag: '“{loadBalancer}” checks /readyz, but the API servers return 401 to requests without credentials (anonymous-auth=false), so every master is marked as down.',
     unsure:
       '“{loadBalancer}” checks /readyz, but it is not known whether the API servers allow that without credentials. If they do not, every master is marked as down.',
   },
-  why: 'Health checks do not send credentials. An AuthenticationConfiguration can limit anonymous access to specific paths.',
+  why: 'Health checks do not send credentials, so they need anonymous access. An AuthenticationConfiguration can limit that access to specific paths.',
   remedy:
     'With kubeadm, remove the anonymous-auth flag, or allow anonymous access only to the health endpoints and cluster-info. With other installers, use a TCP check.',
   field: 'apiServerOptions',

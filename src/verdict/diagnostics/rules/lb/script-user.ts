@@ -11,7 +11,7 @@ export const rule = defineRule({
   },
   why: 'If keepalived cannot find the user, it drops the check script but starts anyway. The VIP then does not fail over when the load balancer fails.',
   remedy:
-    'Run the check as root. The script only connects to 127.0.0.1, and only root can modify it. If the user exists on your hosts, waive this problem.',
+    'Run the check as root. This is safe, because the script only connects to 127.0.0.1 and only root can modify it. If the configured user exists on your hosts, waive this problem instead.',
   field: 'checkUser',
   references: [
     references.keepalivedConf,

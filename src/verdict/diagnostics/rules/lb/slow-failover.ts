@@ -12,7 +12,7 @@ const thresholds = {
   gap: {
     value: 10,
     unit: 's',
-    about: { en: 'Longest VIP outage that is not reported' },
+    about: { en: 'Longest VIP outage that does not trigger this rule' },
   },
 } as const;
 

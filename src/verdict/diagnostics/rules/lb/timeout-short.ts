@@ -25,7 +25,7 @@ export const rule = ruleOnForwarder({
     short:
       '“{loadBalancer}” closes connections that are idle for {seconds} s. This breaks idle kubectl exec and kubectl logs sessions, and watches that have no recent events.',
   },
-  why: 'API connections stay open for hours and are often idle, so the timeouts of 20 or 35 seconds in many guides break them. Each broken watch causes a new list request, which adds load on all masters.',
+  why: 'API connections stay open for hours and are often idle. Many guides suggest a timeout of 20 or 35 seconds, which breaks them. Each broken watch causes a new list request, which adds load on all masters.',
   remedy:
     'Set the idle timeout to several hours. TCP keepalives will still detect dead peers much sooner.',
   field: 'idleTimeout',

@@ -8,7 +8,7 @@ export const rule = defineRule({
   says: {
     bind: '“{loadBalancer}” listens only on its VIP. The kernel does not let a host bind to a VIP that it does not hold, so the standby will not start.',
   },
-  why: 'A process can bind only to local addresses, unless net.ipv4.ip_nonlocal_bind is set. A standby that is not running cannot take over.',
+  why: 'A process can bind only to local addresses, unless net.ipv4.ip_nonlocal_bind is set. If the standby load balancer cannot start, it cannot take over.',
   remedy: 'Allow the host to bind to a VIP held by another host, or listen on all addresses.',
   field: 'bindTo',
   references: [

@@ -14,8 +14,8 @@ export const rule = defineRule({
   says: {
     duplicate: '“{endpoint}” and “{first}” both use {address}, which causes an address conflict.',
   },
-  why: 'Each group elects its own VIP holder, so two hosts respond to ARP requests for the same address.',
-  remedy: 'Give each group its own VIP, or merge the groups.',
+  why: 'Each group of load balancers elects its own VIP holder. If two groups use the same VIP, two hosts respond to ARP requests for it.',
+  remedy: 'Give each group of load balancers its own VIP, or merge the groups.',
   field: 'address',
   references: [references.keepalivedConf, references.vrrp],
   fix: unusedVipAddressFix,

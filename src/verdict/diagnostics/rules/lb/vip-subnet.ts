@@ -18,7 +18,7 @@ export const rule = defineRule({
     outside:
       '“{endpoint}” uses {address}, which is not on the same subnet as {hosts} ({subnet}), so the VIP cannot fail over there.',
     assumed:
-      '“{endpoint}” uses {address}, which is not on the same subnet as {hosts}, so the VIP cannot fail over there. This assumes {subnet}, because no subnet is set.',
+      '“{endpoint}” uses {address}, which is not on the same subnet as {hosts}, so the VIP cannot fail over there. The design does not specify a subnet, so Quorate assumes {subnet}.',
     apart:
       'The hosts that share “{endpoint}” are in different subnets. Whichever address you choose, the VIP cannot fail over to {hosts}.',
     vlans:
@@ -26,7 +26,7 @@ export const rule = defineRule({
   },
   why: 'VRRP and gratuitous ARP work only within one layer-2 segment. A host in another subnet can hold the VIP, but routers will not send the VIP’s traffic to it.',
   remedy:
-    'Choose an address in the hosts’ subnet, or enter the correct subnet or prefix length. For BGP, use “Your own load balancer”.',
+    'Choose an address in the hosts’ subnet, or enter the correct subnet or prefix length. If you announce the address with BGP, use “Your own load balancer”.',
   remedies: {
     apart:
       'Use an endpoint that does not need a shared subnet: a DNS name, your own load balancer, or a proxy on each node.',

@@ -17,7 +17,7 @@ export const rule = defineRule({
     mixed:
       '“{endpoint}” and “{first}” use virtual router ID {id} on the same segment, so their load balancers can treat each other as peers.',
     unicast:
-      '“{endpoint}” and “{first}” share virtual router ID {id}. Only their unicast peer lists keep them apart.',
+      '“{endpoint}” and “{first}” share virtual router ID {id}. Only their unicast peer lists keep the two VRRP groups from interfering with each other.',
   },
   why: 'The ID identifies a VRRP group on its segment. Two groups with the same ID can interfere with each other, and one of them can lose its VIP.',
   remedy: 'Give every VRRP group on a segment its own ID.',

@@ -16,7 +16,7 @@ export const rule = defineRule({
     deaf: '“{endpoint}” uses VRRP 2 in strict mode, so the VIP holder drops every packet sent to the VIP.',
     ipv6: '“{endpoint}” uses strict VRRP with an IPv6 address. In strict mode, keepalived requires the first address to be link-local.',
   },
-  why: 'Strict mode follows the RFCs to the letter. It does not allow unicast, and a host that is not the address owner responds on the VIP only if `accept` is set, which VRRP 2 does not support.',
+  why: 'Strict mode follows the RFCs to the letter, so it does not allow unicast. It also drops traffic to the VIP unless the host is the address owner or `accept` is set. VRRP 2 does not support `accept`.',
   remedy: 'Turn strict mode off.',
   field: 'strict',
   references: [

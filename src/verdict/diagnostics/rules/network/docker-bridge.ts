@@ -17,7 +17,7 @@ export const rule = ruleOnDesign({
     hosts:
       'Host subnet {cidr} overlaps {bridge}, which Docker uses for docker0. Hosts that run Docker may be unable to reach these addresses.',
   },
-  why: 'Hosts that run Docker, such as build servers and workstations, route this network to their own bridge. They cannot reach cluster addresses in that range.',
+  why: 'Hosts that run Docker, such as build servers and workstations, route Docker’s address range to their own bridge. They cannot reach cluster addresses in that range.',
   remedy: 'Choose another network, or change Docker’s bridge network (bip).',
   folds: 'installation',
   references: ['Docker, dockerd: --bip, default address pools'],

@@ -17,7 +17,7 @@ export const rule = defineRule({
       'Pod networks are {pods}, but service networks are {services}. Dual stack needs IPv4 and IPv6 in both.',
     twice: '{networks} are all {family}. Kubernetes accepts only one network per IP family.',
     virtualIp:
-      'The address {address} of “{endpoint}” is {family}, but there is no {family} address on {hosts}, so it cannot be used there.',
+      '“{endpoint}” has the {family} address {address}, which cannot be used on {hosts} because there is no {family} address there.',
     endpoint:
       'The API endpoint {address} is {family}, but there is no {family} address on master host {hosts}.',
     nodes:
@@ -30,7 +30,7 @@ export const rule = defineRule({
   why: 'A host can use an address only if it is configured for that IP family. Kubernetes also rejects a service network in an IP family that the pods or API servers do not use.',
   remedy:
     'Use one IP family throughout, or configure both IPv4 and IPv6 on the networks, masters and endpoints.',
-  remedies: { twice: 'Remove all but one of these networks from “Pod CIDR” or “Service CIDR”.' },
+  remedies: { twice: 'In “Pod CIDR” or “Service CIDR”, keep only one network per IP family.' },
   brief: ({ messageId }) => {
     if (messageId === 'twice') return { en: '{networks} are all {family}' };
     return messageId === 'installer'

@@ -20,8 +20,9 @@ export const rule = ruleOnDesign({
     blocked:
       'The firewall for “{domain}” blocks {ports}, which {plugin} needs between {from} and {to}.',
   },
-  why: 'The API works without these ports, but pods on opposite sides of the firewall may be unable to reach each other or cluster DNS.',
-  remedy: 'Allow the port between all nodes, and add it to the firewall in the design.',
+  why: 'The API works without the network plugin’s ports, but pods on opposite sides of the firewall may be unable to reach each other or cluster DNS.',
+  remedy:
+    'Allow the port between all nodes, and add it to the firewall’s allowed ports in the design.',
   references: ['RKE2, “Requirements”'],
   wrong: (index, { design }) => {
     const plugin = pluginForFirewalls(design.topology);

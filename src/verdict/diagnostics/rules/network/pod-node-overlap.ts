@@ -12,7 +12,7 @@ export const rule = defineRule({
     hosts:
       'Pod network {cidr} contains the addresses of {hosts}, so nodes may be unable to reach those addresses.',
   },
-  why: 'Every node routes the pod network into the overlay, so packets for hosts in that range never leave the node.',
+  why: 'Every node routes traffic for the pod network into the overlay network, so packets for hosts in that range never leave the node.',
   remedy: 'Choose a pod network that no host, router or other site uses.',
   remedies: {
     hosts: 'If an address is mistyped, correct it. Otherwise choose another pod network.',

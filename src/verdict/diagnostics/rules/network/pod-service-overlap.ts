@@ -11,7 +11,7 @@ export const rule = ruleOnDesign({
     overlap:
       'Pod network {pods} and service network {services} overlap, so some pods may be unreachable.',
   },
-  why: 'kube-proxy intercepts traffic to service addresses before it is routed, so a pod with such an address cannot be reached.',
+  why: 'kube-proxy intercepts traffic to service addresses before it is routed, so a pod whose address is in the service network cannot be reached.',
   remedy:
     'Choose networks that do not overlap before you create the cluster. Changing them later means rebuilding the cluster.',
   field: 'podSubnets',

@@ -11,7 +11,7 @@ export const rule = ruleOnDesign({
   title: 'Pod network too small for the nodes',
   says: {
     tooSmall:
-      'Pod network {cidr} has room for only {parts} {parts|node|nodes} with a /{mask} each, but {nodes} {nodes|is|are} in the design or planned. The rest will not be able to run pods.',
+      'Pod network {cidr} has room for only {parts} {parts|node|nodes} with a /{mask} each, but {nodes} {nodes|is|are} in the design or planned. The extra nodes will not be able to run pods.',
   },
   why: 'kube-controller-manager gives each node a subnet of the pod network. Once the subnets run out, new nodes do not get pod addresses and cannot run pods.',
   remedy: 'Use a larger pod network, or smaller node subnets (node-cidr-mask-size).',

@@ -12,7 +12,7 @@ export const rule = ruleOnDesign({
     hosts:
       'Service network {cidr} contains the addresses of {hosts}, so nodes may be unable to reach those addresses.',
   },
-  why: 'kube-proxy handles the service network on every node, so a host in that range may be unreachable from all of them.',
+  why: 'On every node, kube-proxy intercepts traffic to the service network, so the nodes may be unable to reach a host in that range.',
   remedy: 'Choose a service network that no host, router or other site uses.',
   remedies: {
     hosts: 'If an address is mistyped, correct it. Otherwise choose another service network.',

@@ -21,7 +21,7 @@ export const rule = defineRule({
     differs:
       'The first service network is {family}, but the first address on {hosts} is not, so kube-apiserver will not start there.',
   },
-  why: 'kube-apiserver gives its own Service an address from the first service network. It exits if its advertised address is in a different IP family.',
+  why: 'The “kubernetes” Service gets its address from the first service network. kube-apiserver exits if its own advertised address is in a different IP family.',
   remedy:
     'Reorder the service networks so that the masters’ IP family comes first, or reorder each master’s addresses to match the first service network.',
   references: [

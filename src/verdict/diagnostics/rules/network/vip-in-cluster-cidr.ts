@@ -17,7 +17,7 @@ export const rule = defineRule({
     services:
       'The address {address} of “{endpoint}” is in the service network {cidr}, so nodes cannot use it to reach the API.',
   },
-  why: 'On every node, kube-proxy or the network plugin handles these addresses, so nodes cannot reach the API through the VIP.',
+  why: 'On every node, kube-proxy or the network plugin intercepts traffic to the pod and service networks, so nodes cannot reach a VIP in either of them.',
   remedy: 'Choose an address in the hosts’ subnet, outside the pod and service networks.',
   field: 'address',
   references: [
