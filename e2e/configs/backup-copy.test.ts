@@ -243,7 +243,7 @@ it('leaves the installation of the copy to the operator, and reminds of it at th
   const files = filesFor('kubeadm');
   const [steps, reminders] =
     files.find((file) => file.path === 'setup.sh')?.content.split('\nremind ') ?? [];
-  expect(reminders).toContain('Snapshots stay on master-1 until');
+  expect(reminders).toContain('Snapshots are stored only on master-1 until');
   expect(steps).not.toContain('backup-copy');
   expect(files.find((file) => file.path.endsWith('/install.sh'))?.content).not.toContain(
     'backup-copy',

@@ -23,7 +23,7 @@ test.each(['kubeadm', 'rke2'] as const)('all documents for %s have the same sect
     inZip('installer', 'README.md'),
     inZip('configs', 'docs/firewall.md'),
   ].map((text) =>
-    /## Requirements\n[^]*## Machines\n[^]*## Network\n[^]*## Connections\n[^]*?redirect to other hosts\./
+    /## Requirements\n[^]*## Machines\n[^]*## Network\n[^]*## Connections\n[^]*?redirect to other hosts, which the firewall must also allow\./
       .exec(text)?.[0]
       // Config files are installed by hand, which needs other download servers.
       .replace(/^.*\| (?:packages and binaries|container images) \|\n/gm, ''),

@@ -19,7 +19,8 @@ const texts = localizedTexts({
   stay: 'Keep every host in the location listed for it under “Machines”, even after a restart or migration.',
   create: 'Create every host in the location listed for it under “Machines”.',
   workers: 'This includes the workers.',
-  moves: 'A host may move only to another hypervisor, and only where these rules allow it.',
+  moves:
+    'The only move allowed is to another hypervisor, and only if it does not break the other rules here.',
   ownMachine:
     '{hosts} must {count|be|each be} a separate machine that does not share hardware with any other host in this cluster.',
   pinned: 'Keep each of {hosts} on the hypervisor listed for it under “Machines”.',

@@ -28,7 +28,7 @@ const texts = localizedTexts({
   uplinks:
     'Give {locations} independent uplinks, so that if one of them goes down, the others can still reach each other and the API clients. None of them may have its only uplink through one of the others.',
   alone:
-    'In this cluster, only the hosts that “Machines” lists under {name} may depend on this {kind}.',
+    'Only the hosts listed for {name} under “Machines” may depend on this {kind}. The cluster’s other hosts must not.',
 });
 
 /** What makes the locations of one kind independent. At least one team is asked. */

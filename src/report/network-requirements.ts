@@ -25,7 +25,7 @@ const texts = localizedTexts({
   local: 'Provide {network} in {sites}, for {hosts}.',
   unplaced: 'Provide {network} for {hosts}.',
   moves: 'The API address fails over between {hosts} via ARP.',
-  unconfirmed: 'Confirm with the architect that this is possible.',
+  unconfirmed: 'Confirm with the architect that this network can span these sites.',
   separate:
     'Addresses from {subnets} are used in {sites}, but according to the design, these sites do not share a layer-2 network. Ask the architect for each site’s subnet.',
   vlans:

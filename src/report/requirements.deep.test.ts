@@ -98,7 +98,7 @@ describe('the network team', () => {
     const design = topology().zones(3).stacked(3);
     design.externalLoadBalancer(['zone-a', 'zone-b'], { siteFailover: 'subnet', takeover: 3 });
     expect(requirementsOf(design.build())).toContain(
-      'Keep the devices in these locations: f5-1 in zone-a and f5-2 in zone-b. If a device fails, another must take over within 3 s. The address needs one VLAN across zone-a and zone-b.',
+      'Place the load balancer devices as follows: f5-1 in zone-a and f5-2 in zone-b. If a device fails, another must take over within 3 s. The load balancer’s address needs one VLAN across zone-a and zone-b.',
     );
   });
 

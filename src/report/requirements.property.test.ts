@@ -134,6 +134,6 @@ const wordsOfAnswer: Readonly<Partial<Record<UnknownFact['fact'], RegExp>>> = {
   line: /independent links between \S+-a, \S+-b/,
   subnet: /Stretch one layer-2 network .*across \S+-a and \S+-b|via ARP/,
   'balancer-zones': /load balancer cloud in zn-a(,| and) zn-b/,
-  'device-zones': /Keep the devices in these locations: f5-1 in \S+ and f5-2 in /,
+  'device-zones': /Place the load balancer devices as follows: f5-1 in \S+ and f5-2 in /,
   'site-failover': /announces the address via BGP/,
 };

@@ -176,8 +176,8 @@ it.each([
   ['../calico $(reboot).yaml', "cat <'../calico $(reboot).yaml' | ./on"],
   ['Cilium', '<pod-network/cilium-values.yaml'],
   ['calico', '<pod-network/calico-values.yaml'],
-  ['weave', 'The design leaves the network plugin to you.'],
-  ['none', 'The design leaves the network plugin to you.'],
+  ['weave', 'Quorate does not install a network plugin for this design.'],
+  ['none', 'Quorate does not install a network plugin for this design.'],
 ])('installs the pod network from %s', (podNetwork, line) => {
   const runbook = bundleOf(designWith({ podNetwork, imageRegistry: registry })).file('RUNBOOK.md');
   expect(runbook).toContain(line);

@@ -52,10 +52,12 @@ describe('masters that use their own address for the endpoint', () => {
   it('do not exist if /etc/hosts cannot help, and the runbook says why', () => {
     const other = cloudDesign({ selfAccess: 'hosts-file', address: '10.0.0.99', port: 443 });
     expect(apiHostsLines(other, 'master-1')).toEqual(['10.0.0.99 api.example.internal']);
-    expect(fileOf(other, 'RUNBOOK.md')).toContain('the load balancer uses a different port');
+    expect(fileOf(other, 'RUNBOOK.md')).toContain('it listens on a different port');
     const address = cloudDesign({ selfAccess: 'hosts-file', address: '10.0.0.99' });
     address.cluster.endpoint = '10.0.0.99';
-    expect(fileOf(address, 'RUNBOOK.md')).toContain('clients use an IP address, not a name');
+    expect(fileOf(address, 'RUNBOOK.md')).toContain(
+      'the API endpoint is an IP address, not a name',
+    );
   });
 });
 

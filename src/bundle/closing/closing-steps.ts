@@ -13,10 +13,10 @@ import { dnsScript, labelScript } from './closing-files.ts';
 const texts = localizedTexts({
   ready: 'Wait until the nodes are Ready.',
   labels:
-    'Label the nodes with their zones and regions. If a node already has a different label that the script did not set, the script reports it and leaves it unchanged.',
+    'Label the nodes with their zones and regions. If someone else has already set one of these labels to a different value, the script reports it and leaves it unchanged.',
   dns: 'Spread CoreDNS across hosts and zones. Otherwise a single failure can leave pods without name resolution for minutes.',
   isSpread:
-    'CoreDNS is running on two hosts and in two labelled zones, if the cluster has that many. No labels are left to set.',
+    'CoreDNS is running on two hosts and in two labelled zones, if the cluster has that many. All node labels are set.',
   notSpread:
     'If a CoreDNS pod does not start, `kubectl -n kube-system describe pods -l k8s-app=kube-dns` shows why.',
 });

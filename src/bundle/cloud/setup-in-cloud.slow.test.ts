@@ -46,7 +46,7 @@ it('creates the load balancer with OpenTofu, and has no master as a target while
 it('stops at step 0 if the nodes of a new cluster would get no zone label', () => {
   const hosts = hostsWithHarmCheck(unnamed);
   const said = expectExitStatus(1, hosts.setup());
-  expect(said).toMatch(/zone-a, zone-b, zone-c.*enter the provider’s name/);
+  expect(said).toMatch(/zone-a, zone-b, zone-c.*to the name that your provider uses/);
   expect([hosts.read('cluster/terraform'), hosts.read('master-1/packages')]).toEqual([
     undefined,
     undefined,

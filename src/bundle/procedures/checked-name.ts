@@ -43,7 +43,7 @@ export function requestGslbName(
 ): ReturnType<typeof byHand> {
   return byHand(
     {
-      en: 'Give {page} to the network team, and ask them to set up {name} in DNS with health checks. The nodes depend on this, because the name is not in their new `/etc/hosts`.',
+      en: 'Give {page} to the network team, and ask them to set up {name} in DNS with health checks. The nodes need this DNS record, because their new `/etc/hosts` does not list the name.',
     },
     { page: inlineCode(page), name: inlineCode(front.host ?? '') },
     isDone,

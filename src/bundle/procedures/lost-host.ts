@@ -109,7 +109,7 @@ export function lostHostPreamble(
       ),
       shellVariablesBlock({ lost: first.name, ...(second && { through: second.name }) }),
       stepText({
-        en: 'This check fails if a name is wrong or the lost host is still running. Continue only if it passes:',
+        en: 'This check fails if you entered a wrong name or the lost host is still running. Continue only if it passes:',
       }),
       stepCommands(
         hostVariableCheck('lost', hosts, variablesOf),

@@ -14,7 +14,7 @@ import { firstMaster, type MakeStep } from './step.ts';
 
 const texts = localizedTexts({
   example: 'Node labels: {names}',
-  undo: 'The labels and the rules that spread out CoreDNS stay in place, because volumes and workloads may depend on the labels.',
+  undo: 'The node labels are not removed, because volumes and workloads may depend on them. The rules that spread out CoreDNS also stay in place.',
 });
 
 const nodeCount = ({ site }: ExportContext): number =>

@@ -11,10 +11,10 @@ export const bundleContents: readonly (readonly [path: string, about: Localized]
       en: 'Manual installation, emergency procedures and maintenance, with checks and a rollback for each step',
     },
   ],
-  ['runner/', { en: 'The logic behind setup.sh' }],
+  ['runner/', { en: 'The code that setup.sh runs' }],
   ['on', { en: 'Runs a command as root on a host. Contains the SSH login and the host addresses' }],
   ['ssh_config', { en: 'SSH timeouts and host key settings' }],
-  ['hosts/', { en: 'Config files under their absolute paths, and install.sh' }],
+  ['hosts/', { en: 'Each host’s install.sh, and its config files laid out as on the host' }],
   ['cloud/', { en: 'Terraform files for the cloud load balancer. See its README.md' }],
   [
     'network-team.md',

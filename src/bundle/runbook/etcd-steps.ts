@@ -84,7 +84,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
       }),
       shellVariablesBlock({ lost: lost.join(' '), through: last.name }),
       stepText({
-        en: 'The surviving members may not all have the same data. This block prints each member’s Raft index: the highest index has the newest data. It fails if etcd is healthy, or if `through` is not the member with the highest index:',
+        en: 'The surviving members may not all have the same data. This block prints each member’s Raft index. The member with the highest index has the newest data. The block fails if etcd is healthy, or if you entered a different member as `through`:',
       }),
       stepCommands(
         `left=$( ${onSurvivors(() => 'printf "%s " "$host"')} )`,
@@ -125,7 +125,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
     undo: [
       stepText(
         {
-          en: 'A restore keeps the previous data next to the new data. {restore} explains how to roll back.',
+          en: 'A restore does not delete the previous etcd data, so you can roll back. {restore} explains how.',
         },
         { restore: chapters.restore },
       ),
@@ -173,13 +173,13 @@ function externalRecoveryItems(
       ? []
       : [
           stepText({
-            en: 'Stop every kube-apiserver. Otherwise the new members, which are still empty, could form a cluster of their own, and the kubelets would stop all pods.',
+            en: 'Stop every kube-apiserver. Otherwise the new etcd members could form an empty cluster of their own. The API would then list no pods, so the kubelets would stop all of them.',
           }),
           stepCommands(...stopAllApiServers(masters)),
         ]),
     ...reissueEtcdCertItems(context, through),
     stepText({
-      en: 'Set up new hosts with the names and addresses of the lost members. They will have new SSH host keys:',
+      en: 'Set up new hosts with the names and addresses of the lost members. They will have new SSH host keys, so these commands first remove the old keys from this machine:',
     }),
     stepCommands(
       onLostHosts(hosts, (at) =>
@@ -217,7 +217,7 @@ export const etcdFullStep: MakeStep = (context) => {
     when: { en: 'objects can be read, but not changed (“database space exceeded”)' },
     run: [
       stepText({
-        en: 'The database has reached its size limit, so etcd rejects all writes. Enter the hosts of any members that are down, and the host of one running member. Run all the following blocks in the same shell:',
+        en: 'The database has reached its size limit, so etcd rejects all writes. Enter the host names of any members that are down, and of one running member. Run all the following blocks in the same shell:',
       }),
       shellVariablesBlock({ lost: '', through: first.name }),
       stepText({

@@ -103,7 +103,7 @@ export function balancerChecks(context: ExportContext): StepItem[] {
   const accepts = balancerConnectCheck(context);
   return [
     stepText({
-      en: 'The masters can connect to the load balancer. It has no healthy backends until the first master is running. If your load balancer refuses connections until then, skip this check.',
+      en: 'The masters can connect to the load balancer. It has no healthy backends until the first master is running. If your load balancer refuses connections while it has none, skip this check.',
     }),
     ...(accepts === undefined ? [] : [accepts]),
   ];

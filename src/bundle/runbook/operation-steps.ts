@@ -111,7 +111,9 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
       ),
     ],
     undo: [
-      stepText({ en: 'Each command restarts what it stopped. If a command was interrupted, run:' }),
+      stepText({
+        en: 'Each drill command restarts the service that it stopped. If a command was interrupted, run:',
+      }),
       stepCommands(
         ...(balancer === undefined ? [] : [onHost(balancer, 'systemctl start keepalived')]),
         onHost(master, `[ ! -e ${stoppedManifests}/kube-apiserver.yaml ] || ${startMaster}`),

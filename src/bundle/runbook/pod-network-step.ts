@@ -71,7 +71,7 @@ function installCniItems(at: SiteHost, { index, site }: ExportContext): StepItem
               en: 'Install Flannel. It needs UDP port 8472 between all nodes. If you need network policies, choose Cilium or Calico in the design instead.',
             }
           : {
-              en: 'This installs the network plugin specified in the design. Its manifest must use the same pod CIDR as `init.yaml`, and images that the hosts can pull.',
+              en: 'This installs the network plugin specified in the design. Its manifest must use the same pod CIDR as `init.yaml`, and the hosts must be able to pull its images.',
             },
       ),
       stepCommands(`${manifest} | ${onHost(at, `${kubectl} apply -f -`)}`),
@@ -104,7 +104,7 @@ function installCniItems(at: SiteHost, { index, site }: ExportContext): StepItem
   return [
     byHand(
       {
-        en: 'The design leaves the network plugin to you. Install it now, with the pod CIDR from `init.yaml`, because the next steps wait until the nodes are Ready.',
+        en: 'Quorate does not install a network plugin for this design. Install yours now, with the pod CIDR from `init.yaml`, because the next steps wait until the nodes are Ready.',
       },
       undefined,
       isReady,

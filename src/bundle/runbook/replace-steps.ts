@@ -109,7 +109,7 @@ export const replaceMasterStep: MakeStep = (context, written) => {
       stepText(
         stacked
           ? {
-              en: 'First remove the failed master from the cluster. Until its etcd member is removed, make sure that no other member goes down. If you restored etcd without this member, the member is already gone.',
+              en: 'First remove the failed master from the cluster. Until its etcd member is removed, make sure that no other member goes down. If you have just restored etcd without this member, it has already been removed.',
             }
           : { en: 'First remove the failed master from the cluster:' },
       ),

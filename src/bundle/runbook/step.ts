@@ -33,7 +33,7 @@ export interface RunbookStep extends Step {
 }
 
 export const destroysCreatedKeys: Localized = {
-  en: 'The keys that this step created. The script will not do this while a cluster has data.',
+  en: 'The keys that this step created. The script refuses to delete them while a cluster has data.',
 };
 
 /** Creates a step. Undefined if the design does not need it. */

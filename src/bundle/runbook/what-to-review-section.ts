@@ -13,7 +13,7 @@ const texts = localizedTexts({
   changes:
     'Each host’s `install.sh` lists the files, ports and services that it changes. On masters and workers, `tools/packages.sh` also installs containerd and Kubernetes, and turns swap off. In the cluster, `tools/label-nodes.sh` sets the zone labels, and `tools/spread-dns.sh` changes where CoreDNS runs. `sh setup.sh --dry-run` prints the commands for a fresh installation.',
   replaces:
-    'If containerd’s `config.toml` is missing a required setting, `install.sh` replaces the file, keeps a copy and restarts containerd. When you later run `setup.sh` to add a master, it first replaces the `kubeadm-config` ConfigMap with the design’s settings.',
+    'If containerd’s `config.toml` is missing a required setting, `install.sh` backs up the file, replaces it and restarts containerd. When you later run `setup.sh` to add a master, it first replaces the `kubeadm-config` ConfigMap with the design’s settings.',
   outage:
     'Rolling back the load balancers takes the API down. Rolling back the pod network deletes each node’s CNI configs.',
   reviewOnce:
@@ -28,7 +28,7 @@ const texts = localizedTexts({
   reset:
     'The whole cluster: the etcd data, all pods, certificates and keys. Existing snapshots are kept.',
   others:
-    'The daily backup deletes local snapshots after {days} days. A restore loses all writes since its snapshot, and `setup.sh` never starts one. The commands in `RUNBOOK.md` do not have the script’s safety checks.',
+    'The daily backup deletes local snapshots after {days} days. Restoring a snapshot loses all writes made since it was taken, but `setup.sh` never runs a restore. The commands in `RUNBOOK.md` do not have the script’s safety checks.',
 });
 
 const decisionFile =

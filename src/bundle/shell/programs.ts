@@ -9,7 +9,7 @@ export const packagesPath = 'tools/packages.sh';
 
 const texts = localizedTexts({
   install:
-    'Install containerd {containerd} or later, and kubelet, kubeadm and kubectl {version}, and turn swap off. On Debian, Ubuntu, and RHEL and its derivatives, `{script}` does this in about a minute per host. On other systems, install the same packages.',
+    'Install containerd {containerd} or later and version {version} of kubelet, kubeadm and kubectl. Then turn swap off. On Debian, Ubuntu, and RHEL and its derivatives, `{script}` does this in about a minute per host. On other systems, install the same packages.',
   learner:
     'kubeadm prints many warnings (“retrying of unary invoker failed”) until the new etcd member has caught up. This is normal.',
 });

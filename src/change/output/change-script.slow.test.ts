@@ -49,7 +49,7 @@ it('does not start from an outdated design, nor repeat itself after setup.sh', (
   hosts.exportDesign(shopDesign(3, 3));
   expectExitStatus(0, hosts.setup());
   expect(expectExitStatus(2, hosts.run('sh right/change.sh'))).toContain(
-    'The cluster has had another change since',
+    'The cluster has been changed again since',
   );
 });
 

@@ -86,7 +86,7 @@ it('asks before it starts on a half-finished plan, and names that plan’s snaps
   hosts.run(`echo damaged >plan/${namedIn(first)}`);
   const resumed = change(hosts, 1, 'resumed');
   expect(resumed).toMatch(/Do not restore that file[^]*Later attempts/);
-  expect(first + resumed).not.toContain('follows an unfinished one');
+  expect(first + resumed).not.toContain('follows an unfinished plan');
 
   const anyway = hosts.run('sh other/change.sh', { input: `shop\n${'yes\n'.repeat(9)}` });
   const [, afterwards] = expectExitStatus(1, anyway).split('If you need to roll back');
