@@ -24,14 +24,14 @@ it('credits an import with no setting of the export, also once it has a version'
     const text = await secondsOf('d.json', 'cp2');
     expect(text).toMatch(/at most 10 s apart[^]*give up after 45 s/);
     expect(text).toContain('Unless kube-apiserver keeps serving that long');
-    expect(text).not.toMatch(/\b1 s apart|stops 15 s after/);
+    expect(text).not.toMatch(/\b1 s apart|then 1 s|stops 15 s after/);
   }
 });
 
 it('keeps the times of a drawn HAProxy', async () => {
   await runCli('new --template stacked-3-zones -o drawn.json');
   const text = await secondsOf('drawn.json', 'master-1');
-  expect(text).toContain('2 s and then 1 s apart');
+  expect(text).toContain('first 2 s apart, then 1 s');
   expect(text).not.toContain('45 s');
 });
 

@@ -7,7 +7,7 @@ export const endpointTerms: readonly WrittenTerm[] = [
     id: 'vip',
     name: 'VIP',
     question: 'What is a VIP?',
-    what: 'A virtual IP address that no single host owns. One load balancer holds it. If that one fails, another takes it over.',
+    what: 'A virtual IP address that does not belong to any one host. One load balancer holds it at a time. If that load balancer fails, another takes over the address.',
     matters:
       'Clients use the same address, whichever load balancer is active. The VIP fails over via ARP, so all hosts that can hold it must be on the same layer-2 network (VLAN). Diagrams label this “one network”.',
     lost: 'Open connections are dropped, and new ones succeed after about three seconds. If no host can take over the VIP, the API is unreachable.',
@@ -49,10 +49,10 @@ export const endpointTerms: readonly WrittenTerm[] = [
     id: 'kube-vip',
     name: 'kube-vip',
     question: 'What is kube-vip?',
-    what: 'A service that runs on the masters and assigns a VIP to one of them, so you do not need separate load balancer hosts. It records which master holds the VIP in the Kubernetes API.',
+    what: 'A service that runs on the masters and assigns a VIP to one of them, so you do not need separate load balancer hosts. It uses the Kubernetes API to record which master holds the VIP.',
     matters:
-      'It saves two hosts. All requests go to one master, unless you configure load balancing.',
-    lost: 'Another master takes over the VIP within seconds. If etcd loses quorum, no master can hold the VIP, so it goes down along with the API.',
+      'It saves you two load balancer hosts. All requests go to the master that holds the VIP, unless you configure load balancing.',
+    lost: 'Another master takes over the VIP within seconds. If etcd loses quorum, no master can hold the VIP, so both the VIP and the API go down.',
     sources: [sources.kubeVip],
     related: ['vip', 'quorum', 'control-plane'],
   },
@@ -62,8 +62,8 @@ export const endpointTerms: readonly WrittenTerm[] = [
     question: 'What is a cloud load balancer?',
     what: 'A load balancer that the cloud provider runs for you, with its own address or name.',
     matters:
-      'It spans zones and needs no VIP, which cloud networks rarely support. The API can never be more available than this load balancer.',
-    lost: 'Clients cannot reach the API through it until the provider has fixed it. Masters and pods keep running.',
+      'It spans zones and does not need a VIP. Cloud networks rarely support VIPs. The API can never be more available than this load balancer.',
+    lost: 'Clients cannot reach the API through this load balancer until the provider has fixed it. Masters and pods keep running.',
     sources: [sources.haClusters],
     related: ['load-balancer', 'availability'],
   },
@@ -74,7 +74,7 @@ export const endpointTerms: readonly WrittenTerm[] = [
     what: 'A load balancer that your network team runs outside the hosts in this design, such as a pair of F5 or Citrix devices.',
     matters:
       'It does not need a keepalived VIP. Put its devices in two zones, so that the API survives the loss of either zone.',
-    lost: 'Clients cannot reach the API through it until the network team has fixed it. Masters and pods keep running.',
+    lost: 'Clients cannot reach the API through this load balancer until the network team has fixed it. Masters and pods keep running.',
     sources: [sources.haClusters],
     related: ['load-balancer', 'cloud-lb', 'availability'],
   },
@@ -96,7 +96,7 @@ export const endpointTerms: readonly WrittenTerm[] = [
     what: 'A DNS name that resolves to several addresses, one for each target. kubectl and the kubelet try them in turn until one accepts the connection.',
     matters:
       'The targets do not need to share a subnet. Without health checks (GSLB), requests fail if they go to a target that accepts connections but cannot respond.',
-    lost: 'If one of two hosts fails, new connections from kubectl and the kubelet stall for up to 15 s, and open ones for 45 s. Other clients may behave differently.',
+    lost: 'If one of two hosts fails, kubectl and the kubelet stall for up to 15 s on a new connection, and for 45 s on an open one. Other clients may behave differently.',
     sources: [sources.haClusters],
     related: ['load-balancer', 'direct'],
   },
@@ -106,7 +106,7 @@ export const endpointTerms: readonly WrittenTerm[] = [
     question: 'What is a direct endpoint?',
     what: 'Clients connect directly to the address of one master.',
     matters:
-      'It is good enough for testing. Adding masters does not help clients that connect only to this one.',
+      'It is good enough for testing. Adding masters does not help, because these clients still connect to only one.',
     lost: 'If this master fails, its clients lose API access, even if the other masters are up.',
     sources: [sources.haClusters],
     related: ['load-balancer', 'dns'],
@@ -115,9 +115,9 @@ export const endpointTerms: readonly WrittenTerm[] = [
     id: 'forwards',
     name: 'Link: forwards to',
     question: 'What does a “forwards to” link mean?',
-    what: 'An endpoint or load balancer sends requests to this master. A dashed line marks a standby target, which is used only when all active targets are down. A thick line combines several links: every load balancer on it forwards to every API server on it.',
+    what: 'An endpoint or load balancer sends requests to this master. A dashed line marks a standby target, which is used only when all active targets are down. A thick line means that every load balancer on it forwards to every API server on it.',
     matters:
-      'Clients cannot use a master that nothing forwards to. Connect each load balancer to each master.',
+      'Clients can use a master only if an endpoint or load balancer forwards requests to it. Connect each load balancer to each master.',
     lost: 'The load balancer takes this master out of rotation and uses the others.',
     sources: [sources.haproxy],
     related: ['load-balancer', 'control-plane'],
@@ -126,7 +126,7 @@ export const endpointTerms: readonly WrittenTerm[] = [
     id: 'stores-in',
     name: 'Link: stores in',
     question: 'What does a “stores in” link mean?',
-    what: 'The API server of this master stores its data in that etcd cluster or member.',
+    what: 'This master’s API server stores its data in the linked etcd cluster or member.',
     matters:
       'A master that can use all etcd members keeps working when one of them fails. With stacked etcd, a master uses only the member on its own host.',
     lost: 'A master that cannot reach any etcd member keeps running, but cannot serve requests.',

@@ -18,7 +18,7 @@ export const hostTerms: readonly WrittenTerm[] = [
     id: 'control-plane',
     name: 'Master (control plane)',
     question: 'What is a master?',
-    what: 'A control plane node. It runs kube-apiserver, which handles every request, kube-controller-manager, which restores the desired state, and kube-scheduler, which picks a node for each pod.',
+    what: 'A control plane node. It runs kube-apiserver (handles every request), kube-controller-manager (restores the desired state) and kube-scheduler (picks a node for each pod).',
     matters:
       'With several masters, the API survives the loss of one. All API servers are active. Only one controller manager and one scheduler are active at a time. If either fails, a standby takes over within about 15 seconds.',
     lost: 'If all masters are down, existing pods keep running, but nothing can be changed, scheduled or repaired. No new pods start until a master recovers.',

@@ -9,7 +9,7 @@ export const ideaTerms: readonly WrittenTerm[] = [
     question: 'What is an etcd quorum?',
     what: 'More than half of all voting members: 2 of 3, or 3 of 5. etcd does not accept writes without quorum, so the two sides of a network partition can never commit conflicting changes.',
     matters:
-      'It determines how many members can fail. Failed members still count towards the total, so the quorum does not shrink automatically.',
+      'The quorum determines how many members can fail before etcd stops accepting writes. Failed members still count towards the total, so the quorum does not shrink automatically.',
     lost: 'etcd rejects writes, and the API is unavailable. Existing pods keep running, but nothing can be changed or rescheduled until enough members recover.',
     sources: [sources.etcdFaq],
     related: ['etcd', 'voter', 'learner', 'tolerance'],
@@ -31,7 +31,7 @@ export const ideaTerms: readonly WrittenTerm[] = [
     question: 'What is an etcd learner?',
     what: 'A member that receives all data but does not vote. New members join as learners and are promoted when they have caught up.',
     matters:
-      'A new voter can raise the quorum size before it has caught up on the data. A learner does not affect quorum, so adding one is safe.',
+      'Adding a voter can raise the number of votes needed for quorum before the new member has caught up on the data. A learner does not affect quorum, so adding one is safe.',
     lost: 'Nothing breaks, because a learner does not count towards quorum.',
     sources: [sources.etcdLearner],
     related: ['quorum', 'etcd'],
@@ -51,7 +51,7 @@ export const ideaTerms: readonly WrittenTerm[] = [
     id: 'tolerance',
     name: 'Failure tolerance',
     question: 'What does “Survives the loss of any one host” mean?',
-    what: 'Whichever single host fails, clients can still read and write through the API. Failure tolerance is the largest number of simultaneous failures for which this is true. Quorate finds it by checking every combination.',
+    what: 'Whichever single host fails, clients can still read and write through the API. Failure tolerance is the largest number of simultaneous failures that the API always survives. Quorate finds it by checking every combination.',
     matters:
       'Failure tolerance is calculated separately for components, hosts, racks, zones and regions, because each can fail as a whole. Most clusters should survive the loss of any one host. Critical ones should survive the loss of any one zone.',
     sources: [sources.etcdFaq, sources.zones],
@@ -63,7 +63,7 @@ export const ideaTerms: readonly WrittenTerm[] = [
     question: 'What is a minimal cut set?',
     what: 'A set of failures that take the API down only if they all happen together. For example, the loss of two out of three etcd members.',
     matters:
-      'A set with only one element is a single point of failure, so fix it first. The smaller the sets are, and the more of them there are, the more likely an outage is.',
+      'A set with only one element is a single point of failure, so fix it first. Small sets make an outage more likely, and so does a large number of sets.',
     sources: [sources.faultTrees],
     related: ['tolerance', 'availability'],
   },
@@ -73,7 +73,7 @@ export const ideaTerms: readonly WrittenTerm[] = [
     question: 'What does availability mean?',
     what: 'The percentage of time that clients can read and write through the API. 99.95% means 4.4 hours of downtime a year, and 99.99% means less than one hour.',
     matters:
-      'It is calculated from how often each element fails and what it takes down. You can change these assumptions. The result is an estimate, not a guarantee, because most real outages are caused by human error and bad upgrades.',
+      'It is calculated from how often each element fails and what that failure takes down. You can change the assumed figures. The result is an estimate, not a guarantee, because most real outages are caused by human error and bad upgrades.',
     sources: [sources.nines],
     related: ['tolerance', 'cut-set'],
   },

@@ -10,7 +10,7 @@ export const placeTerms: readonly WrittenTerm[] = [
     what: 'Everything that a single cause takes down together, such as a data centre, a rack, or all virtual machines on one physical host. Failure domains can be nested, such as racks in a zone.',
     matters:
       'Redundancy helps only if the copies do not fail together. Members in the same failure domain are lost together, no matter how many there are.',
-    lost: 'Everything inside it fails too. Quorate checks the loss of each failure domain for the verdict.',
+    lost: 'Everything inside it fails too. To reach its verdict, Quorate checks what happens when each failure domain is lost.',
     sources: [sources.zones],
     related: ['zone', 'rack', 'host', 'tolerance'],
   },
@@ -18,7 +18,7 @@ export const placeTerms: readonly WrittenTerm[] = [
     id: 'region',
     name: 'Region',
     question: 'What is a region?',
-    what: 'A geographic area with several zones close to each other. Other regions are tens of milliseconds away or more.',
+    what: 'A geographic area with several zones close to each other. Latency between regions is tens of milliseconds or more.',
     matters:
       'Every write waits until more than half of the etcd members have stored it. Across regions, this adds latency to every write, so keep each cluster within one region.',
     lost: 'The cluster goes down with its region. The usual solution is a second cluster in another region, not one stretched cluster.',
@@ -32,7 +32,7 @@ export const placeTerms: readonly WrittenTerm[] = [
     what: 'A data centre, or a part of one, with its own power, cooling and network. Fast links connect the zones of a region.',
     matters:
       'With one etcd member in each of three zones, etcd survives the loss of any one zone. Two zones are not enough, because one of them always holds at least half of the votes.',
-    lost: 'The remaining zones keep working if they have quorum, a master and a load balancer. If the zone is only isolated, its pods keep running, and replacements may start elsewhere.',
+    lost: 'The remaining zones keep working if they have etcd quorum, a master and a load balancer. If the zone is isolated rather than down, its pods keep running, and replacements may start elsewhere.',
     sources: [sources.zones, sources.etcdFaq],
     related: ['region', 'quorum', 'tolerance'],
   },

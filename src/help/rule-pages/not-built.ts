@@ -5,9 +5,9 @@ export const notBuilt = localizedTexts({
   'etcd/timing-not-uniform':
     'A design has one heartbeat interval and one election timeout per etcd cluster, so the members cannot have different values.',
   'etcd/server-cert-eku':
-    'pki/gen-certs.sh writes both extended key usages into every server and peer certificate. kubeadm does the same for stacked etcd.',
+    'pki/gen-certs.sh makes every server and peer certificate valid for both server and client authentication. kubeadm does the same for stacked etcd.',
   'etcd/peer-cert-ip':
-    'The certificates are generated from the same design, so they list all of the host’s valid addresses, including the advertised one.',
+    'The certificates are generated from the design, so they list all of the host’s valid addresses, including the advertised one.',
   'etcd/cert-loopback': '127.0.0.1, ::1 and localhost are always in the server certificate.',
   'etcd/flag-and-env':
     'The exported systemd unit starts etcd without flags. All options are set through environment variables.',
@@ -16,7 +16,7 @@ export const notBuilt = localizedTexts({
   'lb/script-insecure':
     'install.sh installs the check script as root with mode 0755, in a directory owned by root.',
   'lb/backend-is-vip':
-    'Backends are always masters, reached at their host addresses. lb/vip-is-host-ip reports a host that has the same address as the VIP.',
+    'Backends are always masters, reached at their host addresses. If a host has the same address as the VIP, the rule lb/vip-is-host-ip reports it.',
   'lb/backend-name': 'The HAProxy and NGINX config files always use IP addresses for backends.',
   'lb/nginx-stream':
     'The exported nginx.conf always loads the stream module, and install.sh installs its package.',
@@ -27,7 +27,7 @@ export const notBuilt = localizedTexts({
   'control-plane/sans-missing':
     'certSANs are derived from the design: its endpoint, VIPs, load balancers and masters.',
   'control-plane/init-through-lb':
-    'The runbook starts the load balancers before kubeadm init. lb/hairpin reports a master that cannot reach itself through a load balancer.',
+    'The runbook starts the load balancers before kubeadm init. If a master cannot reach itself through a load balancer, the rule lb/hairpin reports it.',
   'control-plane/cert-key-ttl':
     'A design does not specify when nodes join, and every join gets a fresh token and certificate key.',
   'network/node-ip-ambiguous': 'The bundle always sets advertiseAddress and node-ip.',

@@ -32,7 +32,7 @@ describe('describeState', () => {
       zh: 'API 可正常读写。',
     });
     expect(stateSentences(withExternalEtcd(), 'e1', 'lb1')).toEqual({
-      en: 'The API serves reads and writes, but has no redundancy left: only one load balancer or endpoint, only 2 of 3 etcd voters up.',
+      en: 'The API serves reads and writes, but has no redundancy left: only one load balancer or endpoint is up, only 2 of 3 etcd voters are up.',
       zh: 'API 可正常读写，但已无冗余：负载均衡器或入口仅剩一个、3 个 etcd 投票成员中只有 2 个可用。',
     });
     expect(stateSentences(withExternalEtcd(), 'lb1', 'lb2', 'e1', 'e2')).toEqual({

@@ -40,7 +40,7 @@ describe('a proxy on each node', () => {
     );
     expect(api).toBe('available');
     expect(outcome).toMatch(/: the API stays up$/);
-    expect(sentence).toBe('The API serves reads and writes. Only worker-1 cannot reach it.');
+    expect(sentence).toBe('The API serves reads and writes. Only worker-1 cannot reach the API.');
     expect(consequences.join(' ')).toContain(
       'The proxy on worker-1 has failed. The pods there keep',
     );

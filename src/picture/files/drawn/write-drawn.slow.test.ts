@@ -67,7 +67,7 @@ it('says in a simulation what is left', () => {
     'master-1 is lost. Requests hang for up to 10 s. Until master-1 recovers, one more failure could take the API down.',
   );
   expect(after('host-m1', 'host-m2')).toMatch(
-    /are lost\. The API comes back when any one of them recovers/,
+    /are lost\. The API comes back when one of them recovers/,
   );
 });
 

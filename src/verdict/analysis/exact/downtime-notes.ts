@@ -16,7 +16,7 @@ const texts = localizedTexts({
   regionAdds: 'Outages of the entire region are not counted. They would add {time}.',
   partial: 'Partial outages count as full downtime.',
   unmeasured:
-    'This downtime is not based on measurements. The figures for provider-run services are SLA refund thresholds or estimates.',
+    'This downtime figure is not based on measurements. For services that a provider runs, Quorate uses an estimate or the level at which the SLA pays a refund.',
 });
 
 /**

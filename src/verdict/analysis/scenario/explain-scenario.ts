@@ -25,7 +25,7 @@ import type { ApiState, Scenario, SideState } from '../verdict.ts';
 const texts = localizedTexts({
   side: '{place}: {sentence}',
   sides: '{one} {next}',
-  more: 'And {count} more {count|side|sides} of the partition.',
+  more: 'The partition has {count} more {count|side|sides}.',
   noName: 'Clients cannot resolve the API’s name, because no DNS servers are left.',
   twice: 'More than one host holds {addresses}.',
 });

@@ -43,7 +43,7 @@ it('stops a server of k3s as a whole', () => {
   expect(afterEtcdStops(designFor('k3s').nodeProxy())).toBe('degraded');
   expect(afterEtcdStops(designFor('rke2').nodeProxy())).toBe('partial');
   expect(scenarioJson(designFor('k3s').nodeProxy(), 'm1:kube-apiserver')).toContain(
-    '2 of 3 etcd voters up',
+    '2 of 3 etcd voters are up',
   );
 });
 

@@ -50,11 +50,11 @@ describe('a cut link between two sites with a witness', () => {
       result: 'The API goes down in zone-b',
       what: 'The link between zone-a and zone-b is cut.',
       effect: 'Elsewhere, requests hang for up to 40 s.',
-      note: 'This is the worst case, with the etcd leader in zone-a. With the leader in zone-b, the API goes down in zone-a. With the leader in zone-c, the API stays up at both ends. Both ends hold the VIP, so clients in zone-c may connect to the wrong end. Quorate assumes that no traffic is rerouted through zone-c.',
+      note: 'This is the worst case, with the etcd leader in zone-a. If the etcd leader is in zone-b, the API goes down in zone-a. If the etcd leader is in zone-c, the API stays up at both ends. Hosts at both ends of the link hold the VIP, so clients in zone-c may connect to the wrong end. Quorate assumes that no traffic is rerouted through zone-c.',
       caption:
         'This is the worst case, with the etcd leader in zone-a. Quorate assumes that no traffic is rerouted through zone-c.',
       advice:
-        'Fewer requests would fail if each master used only its own etcd member. Replacing the VIP with a health-checked DNS name would help clients in zone-c. To prevent this, add a second link on a separate route, or reroute traffic through zone-c.',
+        'Fewer requests would fail if each master used only its own etcd member. If you replaced the VIP with a health-checked DNS name, clients in zone-c could still reach the API. To prevent this, add a second link on a separate route, or reroute traffic through zone-c.',
       sentence: 'The link between zone-a and zone-b is cut',
     });
     expect(answerTo(onMasters('all'), 'zone-b', 'zone-a')['result']).toBe(
@@ -118,13 +118,13 @@ describe('a cut link between two sites with a witness', () => {
       result: 'The API goes down in zone-c',
       effect: 'Elsewhere, requests hang for up to 20 s.',
       advice:
-        'Replacing the VIP with a health-checked DNS name would help clients in zone-c. To prevent this, add a second link on a separate route, or reroute traffic through zone-b.',
+        'If you replaced the VIP with a health-checked DNS name, clients in zone-c could still reach the API. To prevent this, add a second link on a separate route, or reroute traffic through zone-b.',
     });
   });
 
   it('does not call a better position of the leader the worst case', () => {
     expect(answerTo(onMasters('all'), 'zone-a', 'zone-c')['note']).toMatch(
-      /^This assumes that the etcd leader is in zone-a\. With the leader in zone-c, .* 45% /,
+      /^This assumes that the etcd leader is in zone-a\. If the etcd leader is in zone-c, .* 45% /,
     );
   });
 

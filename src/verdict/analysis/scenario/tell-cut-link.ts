@@ -50,20 +50,21 @@ const texts = localizedTexts({
   cause: '{zone} has working masters, but {cause}.',
   leader: 'This assumes that the etcd leader is in {zone}.',
   worstLeader: 'This is the worst case, with the etcd leader in {zone}.',
-  otherLeader: 'With the leader in {zones}, {outcome}.',
-  leaderless: 'The etcd members at one end may have no leader until the link is restored.',
-  twice: 'Both ends hold the VIP.',
-  twiceFor: 'Both ends hold the VIP, so clients in {zones} may connect to the wrong end.',
+  otherLeader: 'If the etcd leader is in {zones}, {outcome}.',
+  leaderless: 'The etcd members at one end of the link may have no leader until it is restored.',
+  twice: 'Hosts at both ends of the link hold the VIP.',
+  twiceFor:
+    'Hosts at both ends of the link hold the VIP, so clients in {zones} may connect to the wrong one.',
   noRerouting: 'Quorate assumes that no traffic is rerouted through {zones}.',
   ownMembers: 'Fewer requests would fail if each master used only its own etcd member.',
   separateHosts:
-    'The masters also send requests to the etcd members that have no leader. Quorate has no fix for this when etcd runs on separate hosts.',
+    'Some requests fail because the masters also use etcd members that have no leader. Quorate has no fix for this when etcd runs on separate hosts.',
   otherInstaller:
-    'The masters also send requests to the etcd members that have no leader. Quorate has no fix for this in {installer} clusters.',
+    'Some requests fail because the masters also use etcd members that have no leader. Quorate has no fix for this in {installer} clusters.',
   secondLink: 'To prevent this, add a second link on a separate route.',
   reroute:
     'To prevent this, add a second link on a separate route, or reroute traffic through {zones}.',
-  dns: 'Replacing the VIP with a health-checked DNS name would help clients in {zones}.',
+  dns: 'If you replaced the VIP with a health-checked DNS name, clients in {zones} could still reach the API.',
 });
 
 /** The most zones in which the etcd leader is tried. */

@@ -46,7 +46,7 @@ describe('failureHeadlineOf', () => {
       ['master-1', 'master-2'],
       [
         'The API goes down',
-        'master-1 and master-2 are lost. The API comes back when any one of them recovers. Until then, nothing can be deployed, scaled or rescheduled.',
+        'master-1 and master-2 are lost. The API comes back when one of them recovers. Until then, nothing can be deployed, scaled or rescheduled.',
       ],
     ],
   ])('says of %j: %j', (names, said) => {

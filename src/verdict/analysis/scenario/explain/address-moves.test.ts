@@ -21,7 +21,7 @@ describe('VIPs', () => {
     const [told] = scenarioTexts(stackedInThreeZones(), { failed: ['lb1:proxy'] });
     // Measured with real programs: 6.2 s.
     expect(told?.moves).toEqual(['vip: lb1 > lb2, 4.6–6.6 s']);
-    expect(told?.why[0]).toMatch(/^The check on lb-1 fails 3 times, 2 s apart, and lb-2 takes/);
+    expect(told?.why[0]).toMatch(/^The check on lb-1 fails 3 times, 2 s apart\. lb-2 then takes/);
   });
 
   it('move after HAProxy and keepalived detect that no master is reachable', () => {

@@ -35,7 +35,7 @@ const texts = localizedTexts({
   silent:
     '{to} receives no advertisements for up to 3 × advert_int {advert} s + skew {skew} s (skew = (256 − priority {priority}) / 256 × advert_int)',
   check:
-    'The check on {from} fails {fall} {fall|time|times}, {interval} s apart, and {to} takes over after skew {skew} s (skew = (256 − priority {priority}) / 256 × advert_int {advert} s)',
+    'The check on {from} fails {fall} {fall|time|times}, {interval} s apart. {to} then takes over after a skew of {skew} s (skew = (256 − priority {priority}) / 256 × advert_int {advert} s)',
   weighed:
     'The check on {from} fails {fall} {fall|time|times}, {interval} s apart, which lowers its priority. {to} preempts after 3 × advert_int {advert} s + skew {skew} s',
   weighedDelay:
@@ -52,17 +52,18 @@ const texts = localizedTexts({
   first:
     'On startup, {to} takes the VIP after {rise} successful {rise|check|checks}, {interval} s apart, plus 3 × advert_int {advert} s + skew {skew} s without receiving an advertisement',
   healed:
-    '{from} releases the VIP when it receives the next advertisement from {to} (advert_int {advert} s). The remaining holder re-announces the VIP every {refresh} s',
-  nobody: 'Clients here cannot reach a working load balancer that is the only holder of the VIP',
+    '{from} releases the VIP when it receives the next advertisement from {to} (advert_int {advert} s). The host that keeps the VIP re-announces it every {refresh} s',
+  nobody:
+    'Clients here cannot reach a working load balancer that holds the VIP, or more than one host holds it',
   lease:
     'The lease held by {from} expires after {duration} s. The other masters retry about every {retry} s, and the new holder announces the VIP within {arpDelay} s',
   leaseAssumed:
     'The lease held by {from} is assumed to expire after {duration} s, because the import does not read the kube-vip timers',
   leaseFirst:
     'The lease can be acquired once the API accepts writes. Masters retry about every {retry} s',
-  leaseLost: 'Clients here cannot reach any master that can renew the lease',
+  leaseLost: 'Clients here cannot reach any master that can renew the kube-vip lease',
   session:
-    'Unless the previous holder releases the VIP, Talos waits {seconds} s for that holder’s etcd session to expire',
+    'Unless the previous holder releases the VIP, Talos waits {seconds} s for that master’s etcd session to expire',
   noMaster: 'Clients here cannot reach a working master through the VIP',
   k0s: 'By default, k0s’s keepalived on {to} takes over the VIP after at most 3 × advert_int {advert} s + skew {skew} s',
 });

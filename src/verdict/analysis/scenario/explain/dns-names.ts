@@ -32,7 +32,7 @@ const texts = localizedTexts({
   notReady:
     'Nodes that were connected to {names} may briefly become NotReady until their kubelets reconnect.',
   unready:
-    'Clients that use {endpoint} can still connect to {names}, so they do not try another address, and their requests fail.',
+    'Requests to {names} fail. Clients that use {endpoint} do not try another address, because they can still connect.',
 });
 
 /**

@@ -32,22 +32,22 @@ import { kubeVipDelays } from './kube-vip-delays.ts';
 
 const texts = localizedTexts({
   election:
-    'If the etcd leader was on {members}, a new one is elected. Writes pause until then (for up to twice the election timeout of {timeout} ms)',
+    'If the etcd leader was on {members}, writes pause until a new leader is elected (up to twice the election timeout of {timeout} ms)',
   etcdClients:
     'kube-apiserver on {masters} closes its connections to {members} after {timeout} s without a response, and idle connections after at most {idle} s. Until then, requests on these connections hang',
   leaderless:
     'Requests to {masters} hang until health checks detect that etcd has no leader there. This duration was measured with the default timers',
   refused:
-    'HAProxy ({balancers}) removes {masters} after {fall} failed {fall|check|checks}, {interval} s and then {fast} s apart. Until then, it retries refused connections on another master',
+    'HAProxy ({balancers}) removes {masters} after {fall} failed {fall|check|checks} (first {interval} s apart, then {fast} s). Until then, it retries refused connections on another master',
   silent:
-    'HAProxy ({balancers}) removes {masters} after {fall} {fall|check|checks} with no response, {interval} s and then {fast} s apart, with a timeout of {connect} s each. Until then, new connections sent there hang',
+    'HAProxy ({balancers}) removes {masters} after {fall} {fall|check|checks} with no response (first {interval} s apart, then {fast} s, with a timeout of {connect} s each). Until then, new connections sent there hang',
   imported:
     'HAProxy ({balancers}) removes {masters} after {fall} failed {fall|check|checks}, at most {interval} s apart. Until then, new connections sent there can fail or hang',
   passive:
     'NGINX ({balancers}) has no active health checks. A new connection to {masters} waits up to {connect} s, then tries the next master. After {fails} {fails|failure|failures} in {pause} s, NGINX skips the failed master for {pause} s at a time',
   lvs: 'LVS ({balancers}) removes {masters} after {fall} failed {fall|check|checks}, {interval} s apart. Until then, new connections sent there fail',
   killed:
-    'If keepalived on {from} was killed, it did not release {endpoint}. Both hosts hold the VIP until keepalived runs again. The exported files restart it after {restart} s',
+    'If keepalived on {from} was killed, it did not release {endpoint}, so both hosts hold the VIP until keepalived runs again. With the exported files, keepalived restarts after {restart} s',
   controllers:
     '{processes}: if the leader was on {masters}, another instance takes over when the {duration} s lease expires',
 });

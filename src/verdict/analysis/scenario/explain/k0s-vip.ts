@@ -14,7 +14,8 @@ import type { Situation } from './situation.ts';
 const texts = localizedTexts({
   stays:
     '{holder} keeps {endpoint} for as long as it stays up, because all masters have the same priority.',
-  unchecked: '{holder} holds {endpoint}, because k0s’s keepalived does not check the API server.',
+  unchecked:
+    '{holder} still holds {endpoint}, because k0s’s keepalived does not check whether the API server is working.',
   forwards: 'The k0s proxy on {holder} forwards requests to the healthy masters.',
   stale:
     'Before k0s {release}, the proxy on {holder} gets its backends only from the local API server. Until that API server recovers, some new connections fail.',

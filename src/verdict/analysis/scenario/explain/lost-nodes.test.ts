@@ -24,7 +24,7 @@ it('keeps a CoreDNS pod, and evicts, when a labelled zone is lost', () => {
 
 it('promises neither for zones that setup.sh does not label by itself', () => {
   const said = nodeLossText(6, ['zone-a', 'zone-b']);
-  expect(said).toContain('This eviction requires zone labels');
+  expect(said).toContain('evicted only if the nodes have zone labels');
   expect(said).toContain('every lookup fails until one is rescheduled, which takes about 350 s');
 });
 

@@ -17,11 +17,11 @@ import { nameListMessage } from './names.ts';
 import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
-  withoutApi: 'Only {workers} cannot reach it.',
+  withoutApi: 'Only {workers} cannot reach the API.',
   withoutProxy:
     'The proxy on {workers} has failed. The pods there keep running, but {count|the node becomes|the nodes become} NotReady after {grace} s. After another {toleration} s, Kubernetes starts the pods elsewhere.',
   outsideMaster:
-    'Outside the cluster, kubectl can no longer connect to {endpointTarget}. The nodes do not need that address. Until it recovers, use another master’s address.',
+    'Outside the cluster, kubectl can no longer connect to {endpointTarget}, so use another master’s address until that master recovers. The nodes do not need that address.',
   outsideEndpoint:
     'Outside the cluster, kubectl can no longer connect to {endpointTarget}. The nodes do not need that endpoint, because each has its own proxy.',
   wait: 'New connections from a node to {masters} wait up to {connect} s, and the node’s proxy then switches to another master',

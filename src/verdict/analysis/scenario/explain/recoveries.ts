@@ -10,7 +10,7 @@ import type { Situation } from './situation.ts';
 const texts = localizedTexts({
   election:
     '{cluster}: regains quorum and elects a leader (within twice the election timeout of {timeout} ms)',
-  back: 'HAProxy ({balancers}) adds {masters} back after {rise} successful {rise|check|checks}, up to {down} s and then {fast} s apart',
+  back: 'HAProxy ({balancers}) adds {masters} back after {rise} successful {rise|check|checks} (first up to {down} s apart, then {fast} s)',
   importedBack:
     'With its default settings, HAProxy ({balancers}) adds {masters} back after {rise} successful {rise|check|checks}, {down} s apart',
 });

@@ -21,9 +21,9 @@ export const rule = defineRule({
     shared:
       '{program} is configured with {option} {address} on every master. {hosts} {hosts|does|do} not have this address, so {program} will not start there.',
     advertised:
-      'All API servers advertise {address}, which does not belong to {hosts}. If the host with this address fails, pods can no longer reach the API.',
+      'All API servers advertise {address}, including those on other hosts ({hosts}). If the host with this address fails, pods can no longer reach the API.',
     front:
-      'All API servers advertise {address}. As a result, each node opens a tunnel to only one master, and kubectl logs and exec fail through the other masters.',
+      'All API servers advertise the same address ({address}), so each node opens a tunnel to only one master. kubectl logs and exec fail when another master handles the request.',
   },
   why: 'By default, the API server listens on every address of its host. With bind-address it listens on only one, so kube-vip and local checks can no longer reach it on 127.0.0.1.',
   remedy:

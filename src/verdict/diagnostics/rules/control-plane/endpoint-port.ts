@@ -14,7 +14,7 @@ export const rule = defineRule({
     differ:
       'Clients connect to “{endpoint}” on port {port}, so they cannot reach these load balancers, which listen on a different port: {members}.',
     bypass:
-      'Clients connect to “{endpoint}” on port {port}, which is the API server’s port. They bypass the load balancers ({members}) and reach only the master that holds the VIP.',
+      'Clients connect to “{endpoint}” on port {port}, which is the API server’s own port. As a result, they bypass the load balancers ({members}) and reach only the master that holds the VIP.',
     masters:
       'Clients connect to “{endpoint}” on port {port}, but the API servers listen on {other}, so the connections fail.',
   },

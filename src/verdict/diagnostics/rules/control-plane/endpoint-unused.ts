@@ -12,7 +12,7 @@ export const rule = defineRule({
     single:
       'The cluster does not use “{endpoint}”, because its API endpoint points to “{used}”, which depends on a single host.',
   },
-  why: 'The installer writes a single name or address into every kubeconfig. If that endpoint fails, clients do not fail over to another one.',
+  why: 'The installer writes only one endpoint into every kubeconfig. If that endpoint fails, clients do not fail over to another one.',
   remedy: 'Point the API endpoint to the VIP or load balancer that clients should use.',
   references: [references.kubeadmHa],
   // Offer a fix only if the used endpoint depends on one host. Two redundant endpoints may be meant

@@ -13,7 +13,7 @@ export const rule = ruleOnDesign({
   },
   why: 'kubeadm treats an unknown feature gate as an error, even one that an earlier version needed.',
   remedy:
-    'Remove the gate from the cluster settings. The bundle sets it for versions that need it.',
+    'Remove the feature gate from the cluster settings. The bundle sets it automatically for Kubernetes versions that need it.',
   field: 'featureGates',
   brief: { en: 'kubeadm {version} does not support the feature gate {gate}' },
   references: [

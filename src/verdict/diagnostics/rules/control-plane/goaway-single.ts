@@ -20,7 +20,7 @@ export const rule = ruleOnDesign({
       '{option}={value} makes clients reconnect occasionally, but there is no load balancer to send them to another master.',
   },
   why: 'This flag spreads HTTP/2 connections across several API servers behind a load balancer. With only one API server, or without a load balancer, it just causes extra reconnects.',
-  remedy: 'Remove the flag. The bundle sets it where it helps.',
+  remedy: 'Remove the flag. The bundle sets it automatically in designs that benefit from it.',
   field: 'apiServerOptions',
   references: [
     'kube-apiserver, --goaway-chance: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/',

@@ -12,7 +12,7 @@ export const rule = ruleOnDesign({
     port: 'The API server port is {port}, but {installer} always uses {fixed}.',
     flag: '{installer} sets the {program} flag {flag} itself, and will not start {program} if you set it too.',
   },
-  why: 'RKE2 does not let you change the API server port. Talos reserves the flags that refer to its own certificates, addresses and files.',
+  why: 'RKE2 does not let you change the API server port. Talos does not let you set the flags that refer to its own certificates, addresses and files.',
   remedy: 'Use the installer’s value. A load balancer can still expose the API on another port.',
   remedies: { flag: 'Remove the flags that the installer sets itself.' },
   brief: { en: '{installer} does not allow a setting' },

@@ -18,7 +18,7 @@ export const rule = ruleOnDesign({
     scheduler:
       'kube-scheduler runs with {option}={value}, so its instances on all {masters} masters are active at once.',
   },
-  why: 'Only one instance may be active. Two controller managers create the same objects twice, and two schedulers compete for the same pods.',
+  why: 'Only one controller manager and one scheduler may be active at a time. Two controller managers create the same objects twice, and two schedulers compete for the same pods.',
   remedy: 'Remove the flag. Leader election is on by default.',
   references: [
     'kubeadm, Implementation details, "Generate static Pod manifests for control plane components": https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/',

@@ -26,8 +26,8 @@ export const rule = ruleOnDesign({
   says: {
     off: 'The feature gate {gate} is off. During an upgrade, the kubelet on an upgraded master may connect to an older API server.',
   },
-  why: 'A kubelet must not be newer than its API server. With the gate on, the kubelet on a master uses the API server on the same host, which is always upgraded first.',
-  remedy: 'Turn the gate on. It is on by default from 1.33.',
+  why: 'A kubelet must not be newer than its API server. With the feature gate on, a master’s kubelet uses the API server on the same host, and that API server is always upgraded before the kubelet.',
+  remedy: 'Turn the feature gate on. It is on by default from Kubernetes 1.33.',
   field: 'featureGates',
   references: ['Kubernetes issue 127316', 'kube-vip issue 949', 'Kubernetes pull request 129956'],
   needs: { release: knownKubernetesVersion },

@@ -16,7 +16,7 @@ export const rule = ruleOnDesign({
   },
   why: 'kubeadm writes controlPlaneEndpoint into certificates, kubeconfigs and ConfigMaps. Setting it later means regenerating all of them.',
   remedy:
-    'Give the VIP or load balancer an address, or enter a DNS name that points to it, even with a single master.',
+    'Give the VIP or load balancer an address, or enter a DNS name that points to it. Do this even if you have only one master.',
   references: [references.kubeadmCreate, references.kubeadmHa],
   wrong: (_, { design }) =>
     isPlainKubeadm(design.topology.cluster) && missingEndpointProblem(design),

@@ -10,11 +10,11 @@ export const rule = defineRule({
   says: {
     port: 'The flag {flag} moves the API servers to port {value}, but load balancers, probes and clients use port {own}. Requests will not reach the API servers.',
     network:
-      'The flag {flag} is set to {value}, but the design specifies {own}. Certificates, kube-proxy and the pod network use the value from the design.',
+      'The flag {flag} is set to {value}, but certificates, kube-proxy and the pod network use the design’s value, {own}.',
     folder:
       'The flag {flag} moves etcd data to {value}, but the install and restore steps prepare only /var/lib/etcd. A member could start without its data.',
   },
-  why: 'A flag affects only one component. All the other config files take their value from the design.',
+  why: 'A flag changes the value for only one component. All the other config files still use the value from the design.',
   remedy: 'Remove the flag, and change the corresponding setting in the design instead.',
   remedies: { folder: 'Remove the flag. To give etcd its own disk, mount it at /var/lib/etcd.' },
   references: [references.kubeadmHa, references.etcdOptions],

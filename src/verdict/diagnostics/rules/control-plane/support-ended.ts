@@ -17,7 +17,7 @@ export const rule = ruleOnDesign({
   },
   why: 'Bugs and security holes found in an end-of-life version are never fixed.',
   remedy:
-    'Upgrade to a supported version, one minor version at a time. If Quorate does not list one, enter a newer version manually or update Quorate.',
+    'Upgrade to a supported version, one minor version at a time. If Quorate does not list a supported version, enter one manually or update Quorate.',
   field: 'kubernetesVersion',
   references: ['Kubernetes, Patch Releases: https://kubernetes.io/releases/patch-releases/'],
   needs: { release: knownKubernetesVersion },

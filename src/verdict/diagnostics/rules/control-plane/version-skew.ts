@@ -19,7 +19,7 @@ export const rule = ruleOnDesign({
     older:
       'The kubelet on “{node}” runs {version}. That is more than {most} minor versions older than the API server on “{master}” ({masterVersion}).',
   },
-  why: 'Kubernetes supports API servers one minor version apart, and kubelets up to three minor versions older but never newer. Otherwise nodes may fail to register or to run their pods.',
+  why: 'API servers may be at most one minor version apart. A kubelet may be up to three minor versions older than the API servers, but never newer. Outside these limits, nodes may fail to register or to run their pods.',
   remedy: 'Upgrade all masters first, one minor version at a time, then the workers.',
   field: 'version',
   references: [

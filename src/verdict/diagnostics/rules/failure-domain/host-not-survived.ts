@@ -31,8 +31,9 @@ export const rule = ruleOnDesign({
   remedy: 'Make sure that each of this host’s roles can fail over to another host.',
   remedies: {
     'no-endpoint':
-      'Add a second host to the API endpoint, either as a load balancer or to take over the VIP.',
-    'no-quorum': 'Keep more than half of the etcd voters on other hosts.',
+      'Add a second host that can serve the API endpoint: another load balancer, or a host that can take over the VIP.',
+    'no-quorum':
+      'Place more than half of the etcd voters on other hosts, so that etcd keeps quorum without this one.',
     'no-control-plane': 'Connect the API endpoint to a master that does not depend on this host.',
     partial: 'Use a health check that takes a failed target out of the pool.',
   },

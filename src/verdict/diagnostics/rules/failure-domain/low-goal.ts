@@ -9,7 +9,7 @@ export const rule = ruleOnDesign({
   severity: 'info',
   title: 'The goal requires no failure tolerance',
   says: {
-    low: 'The design survives the loss of a host, but its goal is “No failure”. A change that removes this redundancy would still pass the check.',
+    low: 'The design survives the loss of a host, but its goal is only “No failure”. If a later change removed this redundancy, the check would still pass.',
   },
   why: 'With this goal, a single point of failure is not an error. Production warnings, such as the one for missing backups, are also turned off.',
   remedy: 'Set “Must survive” to “Any one host” or higher.',

@@ -10,7 +10,7 @@ export const rule = ruleOnDesign({
     missing:
       'The design does not have a unique node label for {names}, so Kubernetes cannot use {count|this location|these locations} to spread pods.',
   },
-  why: 'Kubernetes identifies zones and regions only by node labels. Quorate cannot derive a label from a name that has no Latin letters, or that would produce the same label as another name.',
+  why: 'Kubernetes identifies zones and regions only by node labels. Quorate derives each label from the location’s name. It cannot do so if the name has no Latin letters, or if two names would produce the same label.',
   remedy:
     'Enter a label for each location under “Hosts”, or set its `nodeLabel`. If existing nodes already have a label, enter that one.',
   field: 'nodeLabel',

@@ -14,7 +14,7 @@ export const rule = ruleOnDesign({
     unknown:
       'Masters or etcd members are in several regions ({regions}), but the round-trip time between the regions is not set. The etcd timeouts cannot be checked without it.',
   },
-  why: 'Latency determines etcd’s timeouts, and whether the API is usable at all. Without a value, neither can be checked.',
+  why: 'Latency determines which timeouts etcd needs, and whether the API is usable at all. Without the round-trip time, Quorate cannot check either.',
   remedy:
     'Measure the round-trip time between the regions and enter it, or keep masters and etcd in one region.',
   references: [

@@ -9,8 +9,9 @@ export const rule = ruleOnDesign({
   says: {
     same: '{names} all map to the provider’s zone {label}, so they fail together.',
   },
-  why: 'In a cloud, a zone’s node label is the provider’s name for that zone. The verdict assumes that each zone in the design fails independently.',
-  remedy: 'Enter the real name of each zone under “Hosts”, or move their hosts into one zone.',
+  why: 'In a cloud, a zone’s node label is the provider’s name for it, so zones with the same label are really one zone. The verdict wrongly assumes that they fail independently.',
+  remedy:
+    'Enter the provider’s name for each zone under “Hosts”. If they really are the same zone, move their hosts into one zone in the design.',
   field: 'nodeLabel',
   references: [references.multipleZones],
   wrong: (index) => {

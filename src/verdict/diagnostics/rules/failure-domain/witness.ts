@@ -15,12 +15,12 @@ export const rule = ruleOnEtcd({
   title: 'Third zone could hold a witness',
   says: {
     member:
-      'With one etcd member in “{zone}”, “{cluster}” would survive the loss of either other zone. A small host is enough.',
+      'If you put one etcd member in “{zone}”, “{cluster}” would survive the loss of either of the other two zones. The member needs only a small host.',
     master:
-      'With one master and its etcd member in “{zone}”, “{cluster}” would survive the loss of either other zone.',
+      'If you put one master and its etcd member in “{zone}”, “{cluster}” would survive the loss of either of the other two zones.',
   },
-  why: 'With two zones, one of them always holds at least half of the voters. A single voter in a third zone breaks the tie.',
-  remedy: 'Put one voter in the third zone, if its latency is low enough.',
+  why: 'With two zones, one of them always holds at least half of the voters, so losing it breaks quorum. A single voter in a third zone breaks the tie.',
+  remedy: 'Put one etcd voter in the third zone, if the latency to that zone is low enough.',
   weakPoint: 'hosts',
   folds: 'expected',
   references: [references.etcdFaqTolerance, references.model],

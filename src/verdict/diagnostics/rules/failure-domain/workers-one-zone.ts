@@ -14,8 +14,9 @@ export const rule = ruleOnDesign({
   says: {
     one: 'All workers are in “{zone}”. Losing it takes every workload down, even if the API stays up.',
   },
-  why: 'A control plane that survives the loss of a zone cannot reschedule pods if all workers were in that zone.',
-  remedy: 'Spread the workers across the zones, with enough spare capacity to lose one.',
+  why: 'If the zone with all the workers fails, pods have nowhere to be rescheduled, even if the control plane survives.',
+  remedy:
+    'Spread the workers across the zones, with enough spare capacity to survive the loss of one zone.',
   references: [references.multipleZones],
   wrong: (index) => {
     const { groups, outside } = groupByDomain(index, index.workers, 'zone');

@@ -32,7 +32,7 @@ export const rule = ruleOnDesign({
   remedies: {
     partial: 'Use a health check that takes a failed target out of the pool.',
     remote:
-      'Give the other zones independent links, and give their hosts local disks or an array in their own zone.',
+      'Give the other zones links that do not pass through this zone. Give their hosts local disks, or a storage array in their own zone.',
   },
   weakPoint: 'hosts',
   restatesLoss: true,

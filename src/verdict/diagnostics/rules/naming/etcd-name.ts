@@ -17,7 +17,7 @@ export const rule = defineRule({
     stacked:
       'Two members of the stacked cluster “{cluster}” are named “{name}”. The installer will name them after their nodes.',
   },
-  why: 'A member looks up its own name in initial-cluster. With duplicate names, etcd does not start.',
+  why: 'Each etcd member finds its own entry in initial-cluster by name. With duplicate names, etcd does not start.',
   remedy: 'Name each member after its host.',
   folds: 'installation',
   field: 'name',

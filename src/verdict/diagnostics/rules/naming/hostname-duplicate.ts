@@ -16,7 +16,7 @@ export const rule = ruleOnDesign({
     case: 'The host names “{name}” and “{first}” differ only in case, so they conflict wherever case is ignored.',
   },
   why: 'Kubernetes nodes and etcd members are identified by host name. On case-insensitive file systems, the hosts’ directories in the bundle also conflict.',
-  remedy: 'Give every host a unique name that differs by more than case.',
+  remedy: 'Give every host a unique name. Names that differ only in case count as duplicates.',
   field: 'name',
   brief: { en: 'two hosts are named {name}' },
   references: [references.objectNames, references.etcdReconfiguration, references.kubeadmCreate],

@@ -12,7 +12,7 @@ export const rule = ruleOnHost({
   says: {
     empty: 'A host has no name.',
     invalid:
-      '“{name}” is not a valid host name. It can contain only lower-case letters, digits and hyphens (not first or last), with at most {label} characters between dots and {longest} in total.',
+      '“{name}” is not a valid host name. Use only lower-case letters, digits and hyphens, and do not start or end with a hyphen. The limit is {label} characters between dots and {longest} in total.',
   },
   why: 'The host name becomes the node name. With an invalid name, the kubelet cannot register.',
   remedy: 'Rename the host, both in the design and on the machine itself.',

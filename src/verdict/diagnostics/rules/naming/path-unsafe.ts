@@ -11,12 +11,13 @@ export const rule = ruleOnHost({
   severity: 'error',
   title: 'Host name is not a safe directory name',
   says: {
-    escapes: '“{name}” would point outside its directory in the bundle, or break the archive.',
+    escapes:
+      'The host name “{name}” would put files outside the host’s directory in the bundle, or break the archive.',
     device:
       '“{name}” is a reserved device name on Windows, so its directory cannot be extracted there.',
   },
   why: 'The bundle has one directory per host. A name with path separators or “..” could overwrite files elsewhere.',
-  remedy: 'Use a plain host name.',
+  remedy: 'Use a simple host name, such as master-1.',
   field: 'name',
   references: [
     'CWE-22, Path Traversal: https://cwe.mitre.org/data/definitions/22.html',

@@ -27,7 +27,7 @@ export const rule = ruleOnHost({
       '“{name}” is a reserved name that already resolves to a different address on every host.',
     digits: '“{name}” contains only digits, so it is interpreted as a number or an IP address.',
   },
-  why: 'Such a name resolves to the local host, or not at all, so certificates and peers point to the wrong host.',
+  why: 'A reserved or all-digit name resolves to the local host, or not at all, so certificates and peers point to the wrong host.',
   remedy: 'Choose another name, such as master-1.',
   field: 'name',
   references: [

@@ -22,7 +22,7 @@ export const rule = ruleOnDesign({
       'Host “{host}” has {memory} GiB of memory. A load balancer with keepalived needs 1 GiB, including the operating system.',
     both: 'Host “{host}” has {cpus} {cpus|CPU|CPUs} and {memory} GiB of memory. A load balancer with keepalived needs one CPU and 1 GiB, including the operating system.',
   },
-  why: 'All API clients connect through this host. If it is overloaded, connections fail and keepalived sends advertisements late, so the VIP fails over unnecessarily.',
+  why: 'All API clients connect through this host. If it is overloaded, connections fail. keepalived also sends its advertisements late, so the VIP fails over unnecessarily.',
   remedy: 'Give the host at least one CPU and 1 GiB of memory.',
   field: 'cpus',
   references: ['Quorate’s estimate. HAProxy, NGINX and keepalived state no minimum.'],

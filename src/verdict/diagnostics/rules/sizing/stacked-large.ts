@@ -17,9 +17,9 @@ export const rule = ruleOnEtcd({
     large:
       'With {nodes} nodes, “{cluster}” shares its hosts with busy API servers. Above {most} nodes, consider dedicated etcd hosts, or a dedicated disk for each member.',
   },
-  why: 'API servers use CPU, memory and disk in bursts. When this delays etcd’s writes, etcd can lose its leader. The larger the cluster, the more often this happens.',
+  why: 'API servers use CPU, memory and disk in bursts. If a burst delays etcd’s writes, etcd can lose its leader. The larger the cluster, the more often this happens.',
   remedy:
-    'Put etcd on dedicated hosts, or give each member a dedicated disk and record that in its host’s properties.',
+    'Put etcd on dedicated hosts. Alternatively, give each member a dedicated disk, and record the disk in that host’s properties.',
   references: [
     references.kubeadmTopology,
     'etcd, Hardware recommendations, "Disks": https://etcd.io/docs/v3.6/op-guide/hardware/',
