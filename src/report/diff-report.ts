@@ -81,15 +81,19 @@ export function hostDifferenceLists({ hosts }: ComparedDesigns) {
 /**
  * The summary of a diff. It says “No differences” only if every host was compared, and never of a
  * stale export.
+ * @param counted replaces the counts by kind of change
  */
-export function diffSummaryLines(compared: ComparedDesigns): (Localized | Message)[] {
+export function diffSummaryLines(
+  compared: ComparedDesigns,
+  counted?: Message,
+): (Localized | Message)[] {
   const { before, after, diff, hosts, stale } = compared;
   const told = describeDiff(diff, before, after);
   const count = hosts?.differences.length ?? 0;
   const isOpen = (hosts?.notCompared.length ?? 0) > 0;
   const onHosts =
     count > 0 ? [message(texts.differences, { count }), ...(isOpen ? [texts.open] : [])] : [];
-  const changes = diffSummary(told, diff.drawnElsewhere.length);
+  const changes = counted ?? diffSummary(told, diff.drawnElsewhere.length);
   if (stale !== undefined) return [...(told.length > 0 ? [changes] : []), ...onHosts, stale];
   if (count > 0) return onHosts;
   if (hosts?.comparedNothing) return [texts.nothing];

@@ -11,7 +11,7 @@ it('keeps the goal of a design that is fixed under another --profile', async () 
   design.checks.goal = { hosts: 2, zones: 1, kind: 'zone' };
   writeFileSync('a.json', writeDocument(design));
   const { out } = await runCli('check a.json --fix --profile learning -o b.json');
-  expect(out).toContain('survive at least: No failure');
+  expect(out).toContain('Goal: none.');
   expect(JSON.parse(readFileSync('b.json', 'utf8')).checks).toMatchObject({
     profile: design.checks.profile,
     goal: design.checks.goal,

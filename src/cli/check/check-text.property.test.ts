@@ -30,7 +30,9 @@ it('begins with the verdict, hides no rule, and gives only true advice', async (
     const paragraphs = out.trimEnd().split('\n\n');
     const said = paragraphs.find((each) => /^(?:Verdict|No verdict)/.test(each)) ?? '';
     expect(paragraphs.indexOf(said)).toBe(verdict.startsWith('Not confirmed') ? 1 : 0);
-    expect(verdict).toContain(said.replace(/^Verdict.*?: /, '').replaceAll('\n  ', ' '));
+    // Only the terminal spells out the assumptions that the verdict counts.
+    const shared = said.replace(/(other assumptions hold.*)\n {2}The other assumptions: .*/, '$1');
+    expect(verdict).toContain(shared.replace(/^Verdict.*?: /, '').replaceAll('\n  ', ' '));
     const last = paragraphs.at(-1);
     expect(last).toMatch(status === 0 ? /^Check passed/ : /^Check failed because /);
     expect(last).toMatch(/: \d+ errors?, \d+ warnings?, \d+ notes?/);

@@ -15,7 +15,7 @@ it('says that it compares only the design in a zip', async () => {
 
 it('names the default of a setting that is absent', async () => {
   await runCli('new --template stacked-3-zones --set network.hostFirewall=false -o b.json');
-  expect((await runCli('diff stacked-3-zones b.json')).out).toContain('to no (was yes (default))');
+  expect((await runCli('diff stacked-3-zones b.json')).out).toContain('to no (was yes by default)');
 });
 
 it('does not pass a health check that no master meets', async () => {
@@ -44,7 +44,7 @@ it.each(['stale', 'stale.zip'])(
     const { status, out } = await runCli(`diff s.json ${output}`);
     const command = `export s.json -o ${output}`;
     expect(status).toBe(1);
-    expect(out).toMatch(/\/mnt\/etcd[^]*\n1 changed\n.*out of date/);
+    expect(out).toMatch(/\/mnt\/etcd[^]*\n1 change\n.*out of date/);
     expect(out).toContain(`quorate ${command}\n`);
     expect(JSON.parse((await runCli(`diff s.json ${output} --format json`)).out)).toMatchObject({
       same: false,

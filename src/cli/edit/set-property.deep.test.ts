@@ -29,3 +29,12 @@ it('takes flags as a program does', () => {
     { name: 'profiling', value: 'true' },
   ]);
 });
+
+it.each([
+  ['master-1.addresses', 'ADDRESS'],
+  ['master-1.interface', 'NAME'],
+  ['cluster.endpoint', 'NAME'],
+])('rejects %s=%s, which was pasted from a suggestion', (path, word) => {
+  const design = topology().stacked(1).build();
+  expect(() => setProperties(design, { [path]: word })).toThrow(`replace ${word} with the real`);
+});

@@ -14,6 +14,7 @@ import { maskSecrets } from '../../design/model/secrets/secrets.ts';
 import type { ProgramOption, Topology } from '../../design/model/topology.ts';
 import { planEtcdPlacement } from '../../design/commands/layers/etcd-placement.ts';
 import { devicesIn } from '../../design/model/load-balancing/devices.ts';
+import { isStandIn } from '../../design/site/value-settings.ts';
 import type { OptionValues } from '../command.ts';
 import { someElementNames, resolveLocationOrHost } from '../names.ts';
 import { withNewValueAt, withValueAt } from './document-path.ts';
@@ -24,6 +25,7 @@ import { locationsIn } from '../../design/model/storage.ts';
 
 const texts = localizedTexts({
   set: '--set {text}: use NAME.property=value.',
+  standIn: '“{path}”: replace {word} with the real value, and run the command again.',
   owner:
     '“{path}”: use NAME.property, where NAME is {parts}, or one of {names}. A path such as hosts.0.name must already exist in the file.',
   property: '“{path}”: unknown property. Valid properties: {known}.',
@@ -80,6 +82,7 @@ export function commandForSetting(
   voice: Voice,
 ): Command {
   const { refuse } = voice;
+  if (isStandIn(given)) refuse(texts.standIn, { path, word: String(given) });
   // kubeadm has more fields than a design lists, so a path below `kubeadm` may be new.
   const [, holder, inner] = /^(.+?)\.kubeadm\.([^\d]+)$/.exec(path) ?? [];
   const { cluster: settings, hosts } = index.topology;

@@ -56,7 +56,8 @@ function draftSection(design: ShownDesign, { chosen, gaps }: DesignBundle): Sect
   const isAll = gaps.length >= chosen.length;
   return [
     listUnder(bundleTexts.draft, chosen, 'amber'),
-    gaps.length > 0 && { head: texts.fill, below: [{ command: fillCommand(design, gaps) }] },
+    isAll &&
+      gaps.length > 0 && { head: texts.fill, below: [{ command: fillCommand(design, gaps) }] },
     !isAll && { head: texts.values, below: [{ command: `quorate check ${design.read}` }] },
   ];
 }

@@ -1,8 +1,9 @@
 import { changeSentences } from '../../design/diff/change-sentences.ts';
+import { diffSummary } from '../../design/diff/diff-summary.ts';
 import type { TopologyDiff } from '../../design/diff/diff-topologies.ts';
 import { sortStructuralChangesFirst, type Change } from '../../design/diff/list-changes.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { localizedTexts, message } from '../../design/model/message.ts';
+import { localizedTexts, message, verbatim } from '../../design/model/message.ts';
 import {
   diffSummaryLines,
   hostDifferenceLists,
@@ -12,12 +13,24 @@ import {
 import { listUnder, type Section } from './layout.ts';
 import { verdictSection } from './verdict.ts';
 
-const texts = localizedTexts({ changes: 'Changes from {a} to {b}:', heading: '{heading}:' });
+const texts = localizedTexts({
+  changes: 'Changes from {a} to {b}:',
+  heading: '{heading}:',
+  count: '{count} {count|change|changes}',
+});
 
 /** What `diff` prints for people. */
 export function comparisonSections(compared: ComparedDesigns, names: DiffNames): Section[] {
   const { before, after, diff, hosts, stale, limits = [] } = compared;
-  const changes = changeSentences(sortStructuralChangesFirst(everyChange(diff)), before, after);
+  const sentencesOf = (part: TopologyDiff) =>
+    changeSentences(sortStructuralChangesFirst(everyChange(part)), before, after);
+  // The verdict shows which questions are open, so they are listed only if nothing else differs.
+  const main = sentencesOf(withoutOpenQuestions(diff));
+  const changes = main.length > 0 ? main : sentencesOf(diff);
+  const counted = verbatim([
+    message(texts.count, { count: changes.length }),
+    ...(diff.drawnElsewhere.length > 0 ? [diffSummary([], diff.drawnElsewhere.length)] : []),
+  ]);
   // Config files show only a part of a design, and a stale export is about to be replaced.
   const hasVerdict = changes.length > 0 && hosts === undefined && stale === undefined;
   return [
@@ -27,11 +40,19 @@ export function comparisonSections(compared: ComparedDesigns, names: DiffNames):
       listUnder(message(texts.heading, { heading }), lines),
     ]),
     limits,
-    diffSummaryLines(compared),
+    diffSummaryLines(compared, changes.length > 0 ? counted : undefined),
   ];
 }
 
-/** Groups nothing, so that the list agrees with the counts and with JSON. */
+function withoutOpenQuestions(diff: TopologyDiff): TopologyDiff {
+  const settings = diff.settings.map((each) => ({
+    ...each,
+    fields: each.fields.filter(({ field }) => each.part !== 'checks' || field !== 'unknown'),
+  }));
+  return { ...diff, settings };
+}
+
+/** Groups nothing, so that the list agrees with JSON. */
 function everyChange({ elements, settings, scenarios, notes }: TopologyDiff): Change[] {
   const key = '';
   return [

@@ -8,12 +8,12 @@ import { groupBy } from '../../design/model/utils/group-by.ts';
 import { joinWithAnd } from '../../design/model/wording/join-list.ts';
 import {
   isValueToFill,
-  unfilledCountLabel,
   unfilledValuesOf,
   unfilledValueLabel,
   type OpenValue,
 } from '../../design/site/open-values.ts';
 import { settingFor } from '../../design/site/value-settings.ts';
+import { joinWithSemicolons } from '../../report/blocks/inline.ts';
 import {
   describeUnknownFacts,
   hasNoProblems,
@@ -29,11 +29,12 @@ import type { ShownDesign } from './shown-design.ts';
 const texts = localizedTexts({
   toFill: 'Before you install, fill in these values:',
   forConfigFiles: 'Before you export config files, fill in these values:',
-  placeholder: '{name}: {example} is a placeholder',
-  placeholders: '{name}: placeholders, such as {example}',
-  keepNames: 'To keep the suggested names, run: {keepNames}',
+  placeholder: '{name} (currently the placeholder {example})',
+  placeholders: '{name} (currently placeholders, such as {example})',
+  madeUp: 'Quorate made up the {count|name|names} {names}. Keep or change {count|it|them}.',
+  keepNames: 'To keep the made-up names, run: {keepNames}',
   names: 'To fill in: {values}.',
-  many: '{count}, such as: {values}.',
+  many: 'To fill in: {values}, and {count} more.',
 });
 
 /** The most values that one command sets, and that one line names. */
@@ -86,6 +87,7 @@ function describeRow(index: TopologyIndex, row: readonly [OpenValue, ...OpenValu
   if (first.what === 'node-label') return describeGap(index, first);
   const names = row.map(({ element = '' }) => nameOf(index, element));
   const listed = names.length > mostValues ? shortNameList(names) : joinWithAnd(names);
+  if (first.what === 'name') return message(texts.madeUp, { count: row.length, names: listed });
   const name = unfilledValueLabel(index, first, listed);
   const { example } = first;
   if (example === undefined) return name;
@@ -94,9 +96,11 @@ function describeRow(index: TopologyIndex, row: readonly [OpenValue, ...OpenValu
 
 /** One line that names the values to fill in, or the first few. */
 export function missingValueNames({ index }: Checked): Message | undefined {
-  const [all, count] = [unfilledValuesOf(index), unfilledCountLabel(index)];
+  const all = unfilledValuesOf(index);
+  if (all.length === 0) return undefined;
+  const count = all.length - mostValues;
   const values = all.slice(0, mostValues).map((value) => unfilledValueLabel(index, value));
-  return count && message(all.length > mostValues ? texts.many : texts.names, { count, values });
+  return message(count > 0 ? texts.many : texts.names, { count, values });
 }
 
 /** The unknown facts that no other section names. */
@@ -109,5 +113,5 @@ export function uncheckedFacts(checked: Checked): Message | undefined {
   const unchecked = unknownBesides(unknown, conditional).filter(
     (each) => isClean || !(isValueToFill(index, each) || asked.includes(factKey(each))),
   );
-  return describeUnknownFacts(unchecked, isClean);
+  return describeUnknownFacts(unchecked, isClean, joinWithSemicolons);
 }

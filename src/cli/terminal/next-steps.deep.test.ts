@@ -128,3 +128,14 @@ it('names a master that may be retired, also in a red design', async () => {
   writeFileSync('a.csv', `name,ip,role,zone,status\n${rows.join('')}${more}`);
   expect((await runCli('check a.csv')).out).toContain('or remark for old');
 });
+
+it('names the assumptions that the verdict only counts', async () => {
+  const rows = [
+    ...['a', 'b'].map((zone, at) => `lb${at},10.0.0.${at + 1},lb,${zone}`),
+    ...['a', 'b', 'c'].map((zone, at) => `cp${at},10.0.0.1${at},master,${zone}`),
+  ];
+  writeFileSync('a.csv', `name,ip,role,zone\n${rows.join('\n')}\n`);
+  expect((await runCli('check a.csv')).out).toMatch(
+    /and 2 other assumptions hold\.\n {2}The other assumptions: [^;\n]+; [^;\n]+\.\n/,
+  );
+});

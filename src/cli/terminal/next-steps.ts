@@ -2,27 +2,27 @@ import { lossAcceptanceOf } from '../../advice/accept-loss.ts';
 import { advise, type Repair } from '../../advice/advise.ts';
 import { needsLoadBalancingChoice } from '../../advice/choose-front.ts';
 import { acceptLossId, inPlaceId, repairId } from '../../advice/describe-repair.ts';
+import { designAfter } from '../../advice/next-changes.ts';
 import { secondChoiceOf } from '../../advice/second-choice.ts';
 import { frontQuestion } from '../../design/commands/layers/front-names.ts';
 import { lacksLoadBalancing } from '../../design/graph/sketch.ts';
 import {
   localizedTexts,
   message,
-  renderMessage,
-  verbatim,
   type Language,
   type Localized,
   type Message,
 } from '../../design/model/message.ts';
 import { isHostListCellFact } from '../../design/model/provenance/unknown-facts.ts';
 import { runToEnd } from '../../design/model/utils/run-to-end.ts';
-import { joinWithSemicolons } from '../../report/blocks/inline.ts';
 import { judge, openFactsOf } from '../../verdict/judge/judge.ts';
 import { asSentences, isFinishedVerdict } from '../../verdict/statement/statement.ts';
 import { questionWithAnswerIds, yesToBoth } from '../edit/answer-ids.ts';
 import { recommendedEndpointOffer, remedyId } from '../edit/offers.ts';
+import { stepsAsClause } from './clauses.ts';
 import { listUnder, type Section } from './layout.ts';
 import { applyChoices, type ShownDesign } from './shown-design.ts';
+import { otherAssumptions } from './verdict.ts';
 
 const texts = localizedTexts({
   best: 'To fix this, {steps}:',
@@ -30,6 +30,8 @@ const texts = localizedTexts({
   inPlace: 'Or, without a new failure domain, {steps}:',
   accept: 'Or {steps}:',
   onlyAccept: 'If this is intended, {steps}:',
+  both: 'If both assumptions in the verdict are true, you can confirm them together:',
+  heading: '{heading}:',
   result: 'New verdict: {verdict}',
   otherFronts: 'To see the other options, such as your own load balancer, run: {command}',
 });
@@ -59,11 +61,11 @@ function questionSection(design: ShownDesign): Section {
   );
   const question = fact && questionWithAnswerIds(index, fact);
   if (question === undefined) return [];
-  const answers = [question.answers, yesToBoth(index)];
   return [
+    listUnder(question.text, [applyChoices(design, question.answers)]),
     listUnder(
-      question.text,
-      answers.map((each) => applyChoices(design, each)),
+      texts.both,
+      yesToBoth(index).map(({ id }) => ({ command: design.edit(`--apply ${id}`) })),
     ),
   ];
 }
@@ -73,19 +75,28 @@ function endpointSection(design: ShownDesign): Section {
   if (offer === undefined) return [];
   const command = `quorate edit ${design.read} --list offers`;
   const others = design.read !== undefined && message(texts.otherFronts, { command });
-  return [listUnder(frontQuestion, [applyChoices(design, [offer]), others])];
+  const { name, effects, verdict } = offer.parts;
+  const below = [
+    { command: design.edit(`--apply ${offer.id}`) },
+    asSentences(effects),
+    verdict && message(texts.result, { verdict }),
+    verdict && otherAssumptions(designAfter(design.checked.index, offer)),
+  ];
+  const head = message(texts.heading, { heading: name });
+  return [listUnder(frontQuestion, [{ head, below }, others])];
 }
 
 /** The best repair, the page's second choice, and the acceptance of the risk, where they exist. */
 function repairSections({ checked: { index }, edit }: ShownDesign, language: Language): Section[] {
   const step = (text: Localized, moves: readonly Message[], id: string, more: Section = []) => {
-    const steps = joinWithSemicolons(moves.map((move) => asClause(move, language)));
+    const steps = stepsAsClause(moves, language);
     return [listUnder(message(text, { steps }), [{ command: edit(`--apply ${id}`) }, ...more])];
   };
-  const repairStep = (text: Localized, { moves, cost, verdict }: Repair, id: string) =>
+  const repairStep = (text: Localized, { moves, cost, verdict, commands }: Repair, id: string) =>
     step(text, moves, id, [
       cost.length > 0 && asSentences(cost),
       message(texts.result, { verdict: asSentences([verdict.sentence]) }),
+      otherAssumptions(designAfter(index, { commands })),
     ]);
   const repairs = runToEnd(advise(index));
   const [best] = repairs;
@@ -102,10 +113,4 @@ function repairSections({ checked: { index }, edit }: ShownDesign, language: Lan
       : undefined,
     acceptance && step(best ? texts.accept : texts.onlyAccept, [acceptance.label], acceptLossId),
   ].filter((section) => section !== undefined);
-}
-
-/** Turns the label “Move cp-2 to fra” into a part of a sentence. */
-function asClause(label: Message, language: Language): Message {
-  const text = renderMessage(label, language);
-  return verbatim(text.replace(/^[A-Z](?=[a-z]+ )/, (letter) => letter.toLowerCase()));
 }

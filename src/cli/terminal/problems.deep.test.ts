@@ -110,7 +110,7 @@ describe('unknown facts', () => {
   it('end the list of problems', () => {
     const checkedDesign = unsure('1.73.4');
     const line =
-      '2 details are unknown: backup of “etcd”, Kubernetes 1.73.4 (Quorate covers Kubernetes up to 1.37).';
+      '2 details are unknown: backup of “etcd”; Kubernetes 1.73.4 (Quorate covers Kubernetes up to 1.37).';
     const fine = { ...checkedDesign, diagnostics: [] };
     expect(checkResultText(fine, 'en')).toContain(`No problems found so far. ${line}`);
     // “To fill in” has the backup target.

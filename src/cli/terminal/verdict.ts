@@ -1,7 +1,14 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { localizedTexts, message, renderMessage } from '../../design/model/message.ts';
+import {
+  localizedTexts,
+  message,
+  renderMessage,
+  type Message,
+} from '../../design/model/message.ts';
 import { skippedInputLines } from '../../design/model/provenance/left-out.ts';
+import { joinWithSemicolons } from '../../report/blocks/inline.ts';
 import { judge } from '../../verdict/judge/judge.ts';
+import { unnamedConditionsOf } from '../../verdict/statement/describe-survival.ts';
 import { asSentences, describeNeeds } from '../../verdict/statement/statement.ts';
 import { confirmId } from '../edit/answer-ids.ts';
 import type { Section } from './layout.ts';
@@ -17,6 +24,7 @@ const labels = localizedTexts({
 
 const texts = localizedTexts({
   before: 'Before: {verdict}',
+  others: 'The other assumptions: {conditions}.',
   confirm: 'If the import is correct, confirm it:',
 });
 
@@ -27,6 +35,7 @@ export function verdictSection(index: TopologyIndex, before?: TopologyIndex): Se
   const head = asSentences([sentence]);
   const earlier = before && asSentences([judge(before).sentence]);
   const below = [
+    otherAssumptions(index),
     ...[otherwise, describeNeeds(said), ...notes].map((each) => each && asSentences([each])),
     earlier &&
       renderMessage(earlier, 'en') !== renderMessage(head, 'en') &&
@@ -35,6 +44,17 @@ export function verdictSection(index: TopologyIndex, before?: TopologyIndex): Se
   // The sentence of a sketch says that there is no verdict.
   const label = state !== 'sketch' && { label: labels[colour ?? 'none'] };
   return [{ ...label, head, tone: colour ?? 'strong', below }];
+}
+
+/** Spells out the verdict's “and 2 other assumptions hold”. */
+export function otherAssumptions(index: TopologyIndex): Message | undefined {
+  const said = judge(index);
+  const conditions = unnamedConditionsOf(index, said);
+  if (said.condition === undefined || conditions.length === 0) return undefined;
+  // An error can replace the sentence that has the condition.
+  if (!renderMessage(said.sentence, 'en').includes(renderMessage(said.condition, 'en')))
+    return undefined;
+  return message(texts.others, { conditions: joinWithSemicolons(conditions) });
 }
 
 /** What an import has left out or guessed. It stands before the verdict, which depends on it. */

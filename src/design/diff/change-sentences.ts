@@ -1,9 +1,10 @@
 import { nameOf } from '../graph/name-of.ts';
 import { indexTopology, type TopologyIndex } from '../graph/topology-index.ts';
 import { localizedTexts, message, type Message, type MessageValue } from '../model/message.ts';
+import { isPlaceholder } from '../model/provenance/placeholders.ts';
 import type { Topology } from '../model/topology.ts';
 import { DiffDescriber, elementKindLabel, type ValueChange } from './describe-diff.ts';
-import { isNoValue } from './describe-value.ts';
+import { isNoValue, withoutBrackets } from './describe-value.ts';
 import type { DiffKind, ElementChange } from './diff-topologies.ts';
 import type { Change } from './list-changes.ts';
 
@@ -19,6 +20,8 @@ const texts = localizedTexts({
   setting: '“{field}”',
   property: '“{field}” of {name}',
   details: { en: '{what} ({details})', as: 'change' },
+  onlyEtcd: 'the etcd cluster',
+  placeholder: 'placeholder address {address}',
   onHost: '{name} on {host}',
   inLocation: { en: 'in {location}', as: 'change' },
 });
@@ -58,7 +61,9 @@ export function changeSentences(
     const { fields } = first;
     const renamed = fields.filter(({ field }) => field === 'name');
     const rest = { ...first, fields: fields.filter((field) => !renamed.includes(field)) };
-    const name = first.collection === 'hosts' ? nameOf(is, first.id) : title;
+    const isOnlyEtcd = first.collection === 'etcdClusters' && after.etcdClusters.length === 1;
+    const name =
+      first.collection === 'hosts' ? nameOf(is, first.id) : isOnlyEtcd ? texts.onlyEtcd : title;
     return [
       ...renamed.map((each) =>
         message(texts.renamed, { before: String(each.before), after: String(each.after) }),
@@ -83,13 +88,13 @@ function valueSentence(
     name: name ?? '',
   });
   const text = isNoValue(before) ? texts.set : isNoValue(after) ? texts.cleared : texts.reset;
-  return message(text, { what, before, after });
+  return message(text, { what, before: withoutBrackets(before), after });
 }
 
 /** Adds what tells an element apart: its host, or its roles, its address and its location. */
 function withDetails(
   what: Message,
-  { collection, before, after }: ElementChange,
+  { id, collection, before, after }: ElementChange,
   components: readonly ElementChange[],
   index: TopologyIndex,
 ): Message {
@@ -98,12 +103,18 @@ function withDetails(
     const hostName = nameOf(index, String(host));
     return hostName === name ? what : message(texts.onHost, { name: what, host: hostName });
   }
+  const owner = index.hosts.get(id) ?? index.endpoints.get(id);
   const details: MessageValue[] = [
     ...components.flatMap((part) => {
       const element = part.after ?? part.before;
       return element ? elementKindLabel(part.collection, element, index.topology.cluster) : [];
     }),
-    ...[address, addresses].flat().filter((each): each is string => Boolean(each)),
+    ...[address, addresses]
+      .flat()
+      .filter((each): each is string => Boolean(each))
+      .map((each) =>
+        isPlaceholder(owner, each) ? message(texts.placeholder, { address: each }) : each,
+      ),
     ...(typeof failureDomain === 'string'
       ? [message(texts.inLocation, { location: nameOf(index, failureDomain) })]
       : []),

@@ -46,6 +46,7 @@ import type {
   NoteChange,
 } from './diff-topologies.ts';
 import {
+  asDefaultValue,
   clipValue,
   describeChangedValue,
   maskedChange,
@@ -64,7 +65,6 @@ const texts = localizedTexts({
   text: { en: 'Text', as: 'note' },
   design: 'the design',
   nowhere: 'no location',
-  usual: '{value} (default)',
   notSet: 'not set',
   stillUsed: 'none (clients still use {address})',
   ownGoal: 'its own goal (profile {profile})',
@@ -323,7 +323,7 @@ export class DiffDescriber {
       describeChangedValue(field, value, other, index, this.#wording, id);
     const valueLabel = (value: unknown): MessageValue | undefined =>
       value === undefined && usual !== undefined
-        ? message(texts.usual, { value: valueLabel(usual) ?? describe(usual, [], this.#before) })
+        ? asDefaultValue(valueLabel(usual) ?? describe(usual, [], this.#before))
         : value === undefined
           ? absent
           : property?.choices?.[String(value)]?.label;

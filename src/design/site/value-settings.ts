@@ -17,6 +17,10 @@ const settings: Readonly<Record<OpenValue['what'], string>> = {
   'service-network': 'serviceSubnets=CIDR',
 };
 
+/** Whether a value is one of the words in capitals that the user should have replaced. */
+export const isStandIn = (value: unknown): boolean =>
+  Object.values(settings).some((setting) => setting.split('=')[1] === value);
+
 /** The argument of `quorate edit --set` that fills in a value, such as `lb-1.interface=NAME`. */
 export function settingFor(index: TopologyIndex, { what, element }: OpenValue): string {
   if (element === undefined) return `cluster.${settings[what]}`;

@@ -66,6 +66,25 @@ export const describeSurvival = memoizeWeak((index: TopologyIndex): SaidSurvival
   };
 });
 
+/** The conditions that the sentence of a surviving design only counts, to stay short. */
+export function unnamedConditionsOf(
+  index: TopologyIndex,
+  {
+    state,
+    likely,
+    facts,
+    condition,
+  }: Pick<SaidSurvival, 'state' | 'likely' | 'facts' | 'condition'>,
+): readonly Message[] {
+  if (state !== 'depends' || likely !== 'survives' || !condition || facts.length < 2) return [];
+  const cases = new Cases(index);
+  const decisive = cases.decisiveFacts(cases.likelyFacts);
+  const conditions = conditionClausesOf(index, decisive, allGuessedFacts(index));
+  return conditions.length > mostConditions ? conditions.slice(1) : [];
+}
+
+const mostConditions = 2;
+
 type Said = Omit<SaidSurvival, 'signs'>;
 
 const nothing = {
@@ -121,7 +140,7 @@ class Cases {
   conditionClause(facts: readonly UnknownFact[], guesses: readonly UnknownFact[] = []): Message {
     const conditions = conditionClausesOf(this.index, facts, guesses);
     const [one] = conditions;
-    return one === undefined || conditions.length <= 2
+    return one === undefined || conditions.length <= mostConditions
       ? joinConditionClauses(conditions)
       : message(texts.more, { one, count: conditions.length - 1 });
   }

@@ -44,7 +44,7 @@ export interface PlayedCluster {
 
 /** How far installing has been tested. The README, the tutorial, Install scripts and plans print it. */
 export const howFarTested: Localized = {
-  en: 'Try every installation and every change plan on test hosts first. Quorate’s steps have been tested only in a lab, with kubeadm on Debian 12 and self-built packages and images. They have not been tested with the official packages and images.',
+  en: 'Try every installation and every change plan on test hosts first. The steps that Quorate generates for them have been tested only in a lab, with kubeadm on Debian 12. The lab uses packages and images that the Quorate project built, not the official ones.',
 };
 
 const current = { release: '1.37.3' } as const;
