@@ -29,6 +29,7 @@ const readOf = (fields: string): RegExp =>
 
 it('lets only `shareLayer2` say whether sites share a layer-2 network', () => {
   expect(filesWith(readOf('stretched|segment'))).toEqual([
+    'describe-entry.ts', // words a changed subnet
     'empty-subnets.ts', // migrates the subnet of a template
     'move-zone-subnet.ts', // copies it to the subnet that replaces another
     'network-needs.ts', // migrates that subnet to the zones

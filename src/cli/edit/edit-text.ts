@@ -5,9 +5,9 @@ import { emptyTopology, type Topology } from '../../design/model/topology.ts';
 import { judgeProblems } from '../../verdict/judge/problems.ts';
 import type { Checked } from '../check/checked.ts';
 import { changeList } from '../terminal/changes.ts';
-import type { Section } from '../terminal/layout.ts';
+import type { TerminalSection } from '../terminal/layout.ts';
 import { overviewSections, withContents } from '../terminal/overview.ts';
-import { savedDesign, type ShownDesign } from '../terminal/shown-design.ts';
+import { savedDesign, type ReportedDesign } from '../terminal/shown-design.ts';
 import type { FileEdit } from './edit-file.ts';
 import { indexOf } from './index-of.ts';
 import { messageRenderer } from './voice.ts';
@@ -25,7 +25,7 @@ const texts = localizedTexts({
 type Reported = Pick<FileEdit, 'topology' | 'start' | 'notes'> & Partial<FileEdit>;
 
 /** Where the result of an edit is: in a file, or only in the output of a command that can be repeated. */
-export type EditTarget = { readonly path: string } | Pick<ShownDesign, 'edit'>;
+export type EditTarget = { readonly path: string } | Pick<ReportedDesign, 'edit'>;
 
 /** What `new` and `edit` print for people. */
 export function editSections(
@@ -33,8 +33,8 @@ export function editSections(
   target: EditTarget,
   language: Language,
   today: string | undefined,
-  afterNotes: Section = [],
-): Section[] {
+  afterNotes: TerminalSection = [],
+): TerminalSection[] {
   // The user has just supplied the private values of a new design. Those of a saved one stay hidden.
   const check = (topology: Topology): Checked => {
     const index = indexOf(edit.before ? withoutPrivateValues(topology) : topology);
@@ -73,7 +73,7 @@ function whatHappened(edit: Reported, file: string | undefined, language: Langua
 }
 
 /** What a new design has besides its template or host list, or the hosts that Quorate chose. */
-function changesToStart({ start, topology, isFound }: Reported): Section {
+function changesToStart({ start, topology, isFound }: Reported): TerminalSection {
   if (isFound) return changeList(emptyTopology(''), topology, ({ of }) => of === 'element');
   return start === undefined ? [] : changeList(start, topology);
 }

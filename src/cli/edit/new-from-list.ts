@@ -5,7 +5,7 @@ import { readBytes } from '../input/read-bytes.ts';
 import { replaceNothing } from '../output/replace-rules.ts';
 import { outputPathOption, writeOutput, writeQuietly } from '../output/write-output.ts';
 import { pastablePath, shellArgument } from '../shell-path.ts';
-import { logSections, printSections, type Section } from '../terminal/layout.ts';
+import { logSections, printSections, type TerminalSection } from '../terminal/layout.ts';
 import type { RequestedChanges } from './changes.ts';
 import { prepareEdit } from './edit-file.ts';
 import { editResultJson } from './edit-json.ts';
@@ -39,7 +39,7 @@ export async function newDesignFromList(
   const command = repeatedCommand(changes);
   const again =
     path === undefined ? '' : ` -o ${shellArgument(pastablePath(path, 'FILE'))} --force`;
-  const listAnswers: Section = [
+  const listAnswers: TerminalSection = [
     edit.notes.some((note) => /(?:^|“)list:/.test(note)) && {
       head: texts.repeat,
       below: [{ command: `${command} --apply ID${again}` }],

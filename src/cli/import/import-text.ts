@@ -2,7 +2,7 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 import type { ImportedDesign } from '../../import/importer.ts';
 import { checkTopology } from '../check/checked.ts';
 import type { Invocation } from '../command.ts';
-import { listUnder, type Section } from '../terminal/layout.ts';
+import { listUnder, type TerminalSection } from '../terminal/layout.ts';
 import { overviewSections, withContents } from '../terminal/overview.ts';
 import { savedDesign } from '../terminal/shown-design.ts';
 import { errorsByCause } from './errors-by-cause.ts';
@@ -29,7 +29,7 @@ export function importSections(
   { title, line, file }: { readonly title: string; readonly line: number; readonly file: string },
   imported: ImportedDesign,
   { language, options, environment }: Invocation,
-): Section[] {
+): TerminalSection[] {
   const { topology, notes, guesses = [] } = imported;
   const checked = checkTopology(topology, environment.today);
   const isVerbose = options['verbose'] === true;

@@ -4,11 +4,11 @@ import { readinessOf } from '../../bundle/draft/readiness.ts';
 import { localizedTexts, message, type Language } from '../../design/model/message.ts';
 import { errorsAmong } from '../../verdict/judge/problems.ts';
 import { pastablePath, shellArgument } from '../shell-path.ts';
-import { listUnder, type Section } from '../terminal/layout.ts';
+import { listUnder, type TerminalSection } from '../terminal/layout.ts';
 import { fillCommand } from '../terminal/missing-values.ts';
 import { nextStepSections } from '../terminal/next-steps.ts';
 import { problemSections } from '../terminal/problems.ts';
-import type { ShownDesign } from '../terminal/shown-design.ts';
+import type { ReportedDesign } from '../terminal/shown-design.ts';
 import { unconfirmedSection, verdictSection } from '../terminal/verdict.ts';
 import { bundleScopeNotes, bundleTexts, nextStepOf } from './bundle-summary.ts';
 import { outputFormatOfPath } from './extensions.ts';
@@ -28,15 +28,15 @@ interface Exported {
   readonly output: string;
   /** The number of files written. */
   readonly count: number;
-  readonly notes: Section;
+  readonly notes: TerminalSection;
 }
 
 /** What `export` prints for people. */
 export function exportSections(
-  design: ShownDesign,
+  design: ReportedDesign,
   exported: Exported,
   language: Language,
-): Section[] {
+): TerminalSection[] {
   const { bundle, output, count, notes } = exported;
   const { index, diagnostics } = design.checked;
   const below = [...bundleScopeNotes(bundle, index.topology), ...notes];
@@ -52,7 +52,7 @@ export function exportSections(
   ];
 }
 
-function draftSection(design: ShownDesign, { chosen, gaps }: DesignBundle): Section {
+function draftSection(design: ReportedDesign, { chosen, gaps }: DesignBundle): TerminalSection {
   const isAll = gaps.length >= chosen.length;
   return [
     listUnder(bundleTexts.draft, chosen, 'amber'),
@@ -63,7 +63,7 @@ function draftSection(design: ShownDesign, { chosen, gaps }: DesignBundle): Sect
 }
 
 /** What could not be exported: general notes, then each missing file with its reasons. */
-function notExportedSection({ notes, absent }: DesignBundle): Section {
+function notExportedSection({ notes, absent }: DesignBundle): TerminalSection {
   const told = new Set(absent.flatMap(({ reasons }) => reasons.map(noteTextKey)));
   const files = absent.map(({ path, reasons }) => ({ head: path, below: reasons }));
   return [
@@ -73,7 +73,7 @@ function notExportedSection({ notes, absent }: DesignBundle): Section {
 }
 
 /** Whether the files can be installed, and what to read or run next. */
-function lastSection({ saved }: ShownDesign, { bundle, output }: Exported): Section {
+function lastSection({ saved }: ReportedDesign, { bundle, output }: Exported): TerminalSection {
   const { errors, errorsOnceInstalled: later } = bundle;
   const argument = (path: string): string => shellArgument(pastablePath(path, 'OUTPUT'));
   const again = {

@@ -10,7 +10,7 @@ import {
   type ComparedDesigns,
   type DiffNames,
 } from '../../report/diff-report.ts';
-import { listUnder, type Section } from './layout.ts';
+import { listUnder, type TerminalSection } from './layout.ts';
 import { verdictSection } from './verdict.ts';
 
 const texts = localizedTexts({
@@ -20,7 +20,7 @@ const texts = localizedTexts({
 });
 
 /** What `diff` prints for people. */
-export function comparisonSections(compared: ComparedDesigns, names: DiffNames): Section[] {
+export function comparisonSections(compared: ComparedDesigns, names: DiffNames): TerminalSection[] {
   const { before, after, diff, hosts, stale, limits = [] } = compared;
   const sentencesOf = (part: TopologyDiff) =>
     changeSentences(sortStructuralChangesFirst(everyChange(part)), before, after);

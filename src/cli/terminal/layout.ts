@@ -13,15 +13,15 @@ const styles = {
   strong: ['bold'],
   command: ['cyan'],
 } as const;
-export type Tone = keyof typeof styles;
+export type TerminalTone = keyof typeof styles;
 
 /** A text with the entries that are indented below it. */
 interface Headed {
   readonly head: Inline;
   /** Stands before `head`, with a colon. If there is one, only the label has the tone. */
   readonly label?: Inline;
-  readonly tone?: Tone;
-  readonly below?: Section;
+  readonly tone?: TerminalTone;
+  readonly below?: TerminalSection;
 }
 
 export interface Choice {
@@ -30,7 +30,7 @@ export interface Choice {
 }
 
 /** `false` and `undefined` print nothing. */
-export type Entry =
+export type TerminalEntry =
   | Inline
   | Headed
   | { readonly command: string }
@@ -39,18 +39,21 @@ export type Entry =
   | undefined;
 
 /** Lines that belong together. A blank line separates two sections. */
-export type Section = readonly Entry[];
+export type TerminalSection = readonly TerminalEntry[];
 
 /** A heading with its entries, or nothing if there are none. */
-export const listUnder = (head: Inline, below: Section, tone: Tone = 'strong'): Entry =>
-  below.length > 0 && { head, tone, below };
+export const listUnder = (
+  head: Inline,
+  below: TerminalSection,
+  tone: TerminalTone = 'strong',
+): TerminalEntry => below.length > 0 && { head, tone, below };
 
 /** If an answer is longer, its command stands below it. */
 const widestLabel = 32;
 
 /** The lines of a section. Only a terminal gets wrapped lines and colours. */
 export function sectionLines(
-  section: Section,
+  section: TerminalSection,
   language: Language,
   terminal?: Terminal,
   indent = '',
@@ -64,11 +67,11 @@ export function sectionLines(
     );
   const wrap = (text: Inline): string[] =>
     columns ? wrapOutsideCommands(indent, render(text), columns) : [indent + render(text)];
-  const paint = (tone: Tone | undefined, text: string): string =>
+  const paint = (tone: TerminalTone | undefined, text: string): string =>
     tone && terminal?.hasColour
       ? styleText([...styles[tone]], text, { validateStream: false })
       : text;
-  const nested = (below: Section): string[] =>
+  const nested = (below: TerminalSection): string[] =>
     sectionLines(below, language, terminal, `${indent}  `);
 
   const headedLines = ({ head, label, tone, below = [] }: Headed): string[] => {
@@ -101,7 +104,7 @@ export function sectionLines(
 
 /** The text of several sections, without a line break at its end. */
 export function layOut(
-  sections: readonly Section[],
+  sections: readonly TerminalSection[],
   language: Language,
   terminal?: Terminal,
 ): string {
@@ -114,13 +117,13 @@ export function layOut(
 type Streams = Pick<Invocation, 'environment' | 'language'>;
 
 /** Writes sections to standard output. */
-export function printSections(sections: readonly Section[], streams: Streams): void {
+export function printSections(sections: readonly TerminalSection[], streams: Streams): void {
   const { environment, language } = streams;
   environment.print(`${layOut(sections, language, environment.terminals?.output)}\n`);
 }
 
 /** Writes sections to standard error. */
-export function logSections(sections: readonly Section[], streams: Streams): void {
+export function logSections(sections: readonly TerminalSection[], streams: Streams): void {
   const { environment, language } = streams;
   environment.log(layOut(sections, language, environment.terminals?.error));
 }

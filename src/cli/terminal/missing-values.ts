@@ -22,9 +22,9 @@ import {
 import { judge } from '../../verdict/judge/judge.ts';
 import type { Checked } from '../check/checked.ts';
 import { shellArgument } from '../shell-path.ts';
-import { listUnder, type Entry, type Section } from './layout.ts';
+import { listUnder, type TerminalEntry, type TerminalSection } from './layout.ts';
 import { shortNameList } from './short-list.ts';
-import type { ShownDesign } from './shown-design.ts';
+import type { ReportedDesign } from './shown-design.ts';
 
 const texts = localizedTexts({
   toFill: 'Before you install, fill in these values:',
@@ -41,7 +41,10 @@ const texts = localizedTexts({
 const mostValues = 3;
 
 /** The values to fill in, with the commands that set them. */
-export function missingValueSections(design: ShownDesign, isVerbose: boolean): Section[] {
+export function missingValueSections(
+  design: ReportedDesign,
+  isVerbose: boolean,
+): TerminalSection[] {
   const { index } = design.checked;
   const forConfigs = gapsOfDownload(index, 'configs').map(withoutDefault);
   const isOptional = gapsOfDownload(index, 'installer').length < forConfigs.length;
@@ -61,10 +64,10 @@ const withoutDefault = (value: OpenValue): OpenValue => ({ ...value, example: un
 
 /** One entry for each kind of value. */
 function valueEntries(
-  design: ShownDesign,
+  design: ReportedDesign,
   values: readonly OpenValue[],
   isVerbose: boolean,
-): Entry[] {
+): TerminalEntry[] {
   const rows = groupBy(values, (each) =>
     isVerbose || each.what === 'node-label' || each.element === undefined
       ? each
@@ -77,7 +80,10 @@ function valueEntries(
 }
 
 /** The command that sets values. The user replaces its words in capitals. */
-export function fillCommand({ checked, edit }: ShownDesign, values: readonly OpenValue[]): string {
+export function fillCommand(
+  { checked, edit }: ReportedDesign,
+  values: readonly OpenValue[],
+): string {
   const settings = values.map((value) => shellArgument(settingFor(checked.index, value)));
   return edit(settings.map((setting) => `--set ${setting}`).join(' '));
 }

@@ -20,8 +20,8 @@ import { asSentences, isFinishedVerdict } from '../../verdict/statement/statemen
 import { questionWithAnswerIds, yesToBoth } from '../edit/answer-ids.ts';
 import { recommendedEndpointOffer, remedyId } from '../edit/offers.ts';
 import { stepsAsClause } from './clauses.ts';
-import { listUnder, type Section } from './layout.ts';
-import { applyChoices, type ShownDesign } from './shown-design.ts';
+import { listUnder, type TerminalSection } from './layout.ts';
+import { applyChoices, type ReportedDesign } from './shown-design.ts';
 import { otherAssumptions } from './verdict.ts';
 
 const texts = localizedTexts({
@@ -40,7 +40,7 @@ const texts = localizedTexts({
  * The commands that settle a red or amber verdict: the repairs and the acceptance of the risk, or
  * the answers to the question that decides.
  */
-export function nextStepSections(design: ShownDesign, language: Language): Section[] {
+export function nextStepSections(design: ReportedDesign, language: Language): TerminalSection[] {
   const { index, diagnostics } = design.checked;
   const said = judge(index);
   if (isFinishedVerdict(said)) return [];
@@ -53,7 +53,7 @@ export function nextStepSections(design: ShownDesign, language: Language): Secti
   return repairs.length === 0 || said.state === 'depends' ? [question, ...repairs] : repairs;
 }
 
-function questionSection(design: ShownDesign): Section {
+function questionSection(design: ReportedDesign): TerminalSection {
   const { index, unknown } = design.checked;
   // `unconfirmedSection` has the command for `left-out`.
   const fact = [...unknown.filter(isHostListCellFact), ...openFactsOf(index)].find(
@@ -70,7 +70,7 @@ function questionSection(design: ShownDesign): Section {
   ];
 }
 
-function endpointSection(design: ShownDesign): Section {
+function endpointSection(design: ReportedDesign): TerminalSection {
   const offer = recommendedEndpointOffer(design.checked.index);
   if (offer === undefined) return [];
   const command = `quorate edit ${design.read} --list offers`;
@@ -87,8 +87,16 @@ function endpointSection(design: ShownDesign): Section {
 }
 
 /** The best repair, the page's second choice, and the acceptance of the risk, where they exist. */
-function repairSections({ checked: { index }, edit }: ShownDesign, language: Language): Section[] {
-  const step = (text: Localized, moves: readonly Message[], id: string, more: Section = []) => {
+function repairSections(
+  { checked: { index }, edit }: ReportedDesign,
+  language: Language,
+): TerminalSection[] {
+  const step = (
+    text: Localized,
+    moves: readonly Message[],
+    id: string,
+    more: TerminalSection = [],
+  ) => {
     const steps = stepsAsClause(moves, language);
     return [listUnder(message(text, { steps }), [{ command: edit(`--apply ${id}`) }, ...more])];
   };

@@ -17,11 +17,11 @@ import { diagnosticTextsOf } from '../../verdict/diagnostics/render.ts';
 import { errorsAmong } from '../../verdict/judge/problems.ts';
 import type { Checked } from '../check/checked.ts';
 import { problemCounts } from './counts.ts';
-import { listUnder, type Entry, type Section } from './layout.ts';
+import { listUnder, type TerminalEntry, type TerminalSection } from './layout.ts';
 import { missingValueNames, uncheckedFacts } from './missing-values.ts';
 import { nextStepSections } from './next-steps.ts';
 import { problemSections } from './problems.ts';
-import type { ShownDesign } from './shown-design.ts';
+import type { ReportedDesign } from './shown-design.ts';
 import { unconfirmedSection, verdictSection } from './verdict.ts';
 
 const texts = localizedTexts({
@@ -48,18 +48,18 @@ interface OverviewOptions {
   /** The design before an edit. Only the warnings that differ from it are listed. */
   readonly before?: Checked | undefined;
   /** Replaces the errors in full. */
-  readonly errors?: readonly Section[];
+  readonly errors?: readonly TerminalSection[];
 }
 
 /** All sections after what happened: verdict, question or repair, problems and summary. */
 export function overviewSections(
-  design: ShownDesign,
+  design: ReportedDesign,
   language: Language,
   { before, errors }: OverviewOptions = {},
-): Section[] {
+): TerminalSection[] {
   const { checked, saved } = design;
   const counts = problemCounts([checked]);
-  const isNews = (describe: (each: Checked) => Message | undefined): Entry =>
+  const isNews = (describe: (each: Checked) => Message | undefined): TerminalEntry =>
     (before === undefined || !sameValue(describe(before), describe(checked))) && describe(checked);
   return [
     unconfirmedSection(design),

@@ -15,9 +15,9 @@ import { groupByLoss } from '../../verdict/diagnostics/same-loss.ts';
 import { findUnusedWaivers, type Checked } from '../check/checked.ts';
 import { labelWithSideEffects } from '../edit/offer-effects.ts';
 import { printedName } from '../names.ts';
-import type { Entry, Section } from './layout.ts';
+import type { TerminalEntry, TerminalSection } from './layout.ts';
 import { shortNameList } from './short-list.ts';
-import { applyChoices, type ShownDesign } from './shown-design.ts';
+import { applyChoices, type ReportedDesign } from './shown-design.ts';
 
 const texts = localizedTexts({
   title: '{title} [{rule}]',
@@ -39,7 +39,7 @@ const texts = localizedTexts({
 const grades = localizedTexts({ error: 'error', warning: 'warning', info: 'note' });
 const tones = { error: 'red', warning: 'amber', info: 'strong' } as const;
 
-export interface ProblemOptions {
+export interface ProblemListOptions {
   /** Whether each problem gets its own section, including the notes that fold. */
   readonly isVerbose?: boolean;
   /** Whether to print the commands that apply fixes. */
@@ -50,7 +50,10 @@ export interface ProblemOptions {
 export const isFolded = ({ fold, isCause }: Diagnostic): boolean => Boolean(fold) && !isCause;
 
 /** All problems in full: the cause of the verdict, the others by severity, and the possible ones. */
-export function allProblemSections(design: ShownDesign, options: ProblemOptions): Section[] {
+export function allProblemSections(
+  design: ReportedDesign,
+  options: ProblemListOptions,
+): TerminalSection[] {
   const { index, diagnostics, gaps, conditional } = design.checked;
   const { isVerbose = false } = options;
   const shown = diagnostics.filter((each) => isVerbose || !isFolded(each));
@@ -66,7 +69,7 @@ export function allProblemSections(design: ShownDesign, options: ProblemOptions)
     ...causes.map((section, at) => [at === 0 && heading, ...section]),
     ...errors,
     ...others,
-    ...conditional.map((each): Section => {
+    ...conditional.map((each): TerminalSection => {
       const below = [describeConditionalProblem(each)];
       return [{ label: texts.possible, tone: 'amber', head: titleOf(each), below }];
     }),
@@ -77,10 +80,10 @@ export function allProblemSections(design: ShownDesign, options: ProblemOptions)
 
 /** One section for each problem, or for several that have the same cause. */
 export function problemSections(
-  design: ShownDesign,
+  design: ReportedDesign,
   problems: readonly Diagnostic[],
-  { isVerbose = false, hasCommands = true }: ProblemOptions = {},
-): Section[] {
+  { isVerbose = false, hasCommands = true }: ProblemListOptions = {},
+): TerminalSection[] {
   const groups = isVerbose ? problems.map((each): Group => [each]) : groupByCause(problems);
   return groups.map((group, at) => {
     const [first] = group;
@@ -95,7 +98,7 @@ export function problemSections(
 }
 
 /** The command that applies all fixes of a rule. A lost host or zone gets a repair instead. */
-function fixCommand(design: ShownDesign, rule: string): Entry {
+function fixCommand(design: ReportedDesign, rule: string): TerminalEntry {
   const { index, diagnostics, gaps } = design.checked;
   const problems = [...diagnostics, ...gaps].filter((each) => each.rule === rule);
   if (problems.some(isFixedByRepair)) return undefined;
@@ -108,14 +111,14 @@ function fixCommand(design: ShownDesign, rule: string): Entry {
   ]);
 }
 
-function waiverSections(checked: Checked, isVerbose: boolean): Section[] {
+function waiverSections(checked: Checked, isVerbose: boolean): TerminalSection[] {
   const { index, waived } = checked;
   const unused = findUnusedWaivers(checked);
   const rules = unused.map(({ rule, element }) =>
     element === undefined ? rule : `${rule} (${printedName(index, element)})`,
   );
   return [
-    ...waived.map((each): Section => {
+    ...waived.map((each): TerminalSection => {
       const { message: says, remediation: remedy } = diagnosticTextsOf(each);
       const below = [
         says,
@@ -163,7 +166,7 @@ function problemDetails(
   index: Checked['index'],
   [first, ...related]: Group,
   isVerbose: boolean,
-): Section {
+): TerminalSection {
   const { message: says, remediation: remedy } = diagnosticTextsOf(first);
   const names = targetNames(index, first.targets);
   const isNamed = names.some((name) => renderMessage(says, 'en').includes(name));

@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import type { Inline } from '../../report/blocks/inline.ts';
 import type { Checked, CheckedDesign } from '../check/checked.ts';
 import { pastablePath, shellArgument } from '../shell-path.ts';
-import type { Entry } from './layout.ts';
+import type { TerminalEntry } from './layout.ts';
 
 /** A design that a command reports on, with the commands that the user can paste next. */
-export interface ShownDesign {
+export interface ReportedDesign {
   readonly checked: Checked;
   /** The command that makes a change, such as `--apply next`. */
   readonly edit: (change: string) => string;
@@ -17,9 +17,9 @@ export interface ShownDesign {
 
 /** Answers or fixes, each with the command that applies it. */
 export function applyChoices(
-  { edit }: ShownDesign,
+  { edit }: ReportedDesign,
   offers: readonly { readonly id: string; readonly label: Inline }[],
-): Entry {
+): TerminalEntry {
   const choices = offers.map(({ id, label }) => ({
     label,
     command: edit(`--apply ${shellArgument(id)}`),
@@ -28,13 +28,13 @@ export function applyChoices(
 }
 
 /** A design that is saved in `path`. */
-export function savedDesign(checked: Checked, path: string): ShownDesign {
+export function savedDesign(checked: Checked, path: string): ReportedDesign {
   const saved = shellArgument(pastablePath(path, 'FILE'));
   return { checked, saved, read: saved, edit: (change) => `quorate edit ${saved} ${change}` };
 }
 
 /** A design that was read. `edit` cannot save into a host list, a zip or a template. */
-export function readDesignToShow({ file, source, checked }: CheckedDesign): ShownDesign {
+export function readDesignToShow({ file, source, checked }: CheckedDesign): ReportedDesign {
   const path = pastablePath(source.path ?? file, 'FILE');
   const design = savedDesign(checked, path);
   if (source.text !== undefined) return design;

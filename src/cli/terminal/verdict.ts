@@ -11,8 +11,8 @@ import { judge } from '../../verdict/judge/judge.ts';
 import { unnamedConditionsOf } from '../../verdict/statement/describe-survival.ts';
 import { asSentences, describeNeeds } from '../../verdict/statement/statement.ts';
 import { confirmId } from '../edit/answer-ids.ts';
-import type { Section } from './layout.ts';
-import type { ShownDesign } from './shown-design.ts';
+import type { TerminalSection } from './layout.ts';
+import type { ReportedDesign } from './shown-design.ts';
 
 /** The colour is spelt out, so that it survives in a log. */
 const labels = localizedTexts({
@@ -29,7 +29,7 @@ const texts = localizedTexts({
 });
 
 /** The verdict, with each further sentence on its own line, and the earlier verdict if it differs. */
-export function verdictSection(index: TopologyIndex, before?: TopologyIndex): Section {
+export function verdictSection(index: TopologyIndex, before?: TopologyIndex): TerminalSection {
   const said = judge(index);
   const { state, colour, sentence, otherwise, notes } = said;
   const head = asSentences([sentence]);
@@ -58,7 +58,7 @@ export function otherAssumptions(index: TopologyIndex): Message | undefined {
 }
 
 /** What an import has left out or guessed. It stands before the verdict, which depends on it. */
-export function unconfirmedSection({ checked: { index }, edit }: ShownDesign): Section {
+export function unconfirmedSection({ checked: { index }, edit }: ReportedDesign): TerminalSection {
   const { incomplete } = judge(index);
   if (incomplete === undefined) return [];
   const below = skippedInputLines(index.topology.checks.leftOut).map(({ whole }) => whole);

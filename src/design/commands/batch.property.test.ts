@@ -105,9 +105,9 @@ const someCommands = fc.array(
 const inOneBatch = (design: Topology, commands: readonly Command[], edit = applyOrThrow) =>
   batch.apply(design, { type: 'batch', label: verbatim(''), commands }, edit);
 
-it('gives the result or the refusal of its commands in turn', () => {
+it('gives the result or the refusal of its commands in turn', async () => {
   const reached = countCases();
-  fc.assert(
+  await fc.assert(
     fc.property(someDesign, someCommands, (design, commands) => {
       const inTurn = tryPlan(() => commands.reduce(applyOrThrow, design));
       const atOnce = tryPlan(() => inOneBatch(design, commands));

@@ -63,7 +63,7 @@ export function applyHostEdits(
       ids.some((id) => controlPlane.has(id)) ||
       hosts.some((host) => readsOtherHosts(command, host));
     if (needsWholeDesign) {
-      edits = noEditsOf(edit(merged(edits), command));
+      edits = noEditsOf(edit(mergedDesign(edits), command));
       continue;
     }
     const unknown = ids.flatMap((id) => factsOf.get(id) ?? []);
@@ -76,7 +76,7 @@ export function applyHostEdits(
     for (const fact of unknown)
       if (!result.checks.unknown?.includes(fact)) edits.answered.add(fact);
   }
-  return merged(edits);
+  return mergedDesign(edits);
 }
 
 /** What the commands have changed in their excerpts of `whole`. */
@@ -94,7 +94,7 @@ function noEditsOf(whole: Topology): Edits {
   return { whole, last: whole, hosts: new Map(), components: new Map(), answered: new Set() };
 }
 
-function merged({ whole, last, hosts, components, answered }: Edits): Topology {
+function mergedDesign({ whole, last, hosts, components, answered }: Edits): Topology {
   if (last === whole) return whole;
   const { unknown: _, ...checks } = last.checks;
   const unknown = whole.checks.unknown?.filter((fact) => !answered.has(fact));

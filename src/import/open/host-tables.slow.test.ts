@@ -318,7 +318,7 @@ it.each([
 it('says what a table with addresses lacks', async () => {
   await expect(
     openDesign(`# Plan\n\n${markdownTable('What | Where', 'boss | 10.0.0.1')}`),
-  ).rejects.toThrow('did not find any hosts with roles');
+  ).rejects.toThrow('found no hosts with roles');
 });
 
 it.each(['NODE', 'Placed at'])('does not take pods for hosts by their column %s', async (head) => {
@@ -328,7 +328,7 @@ it.each(['NODE', 'Placed at'])('does not take pods for hosts by their column %s'
     'db | 10.244.1.5 | worker-1',
     'mail | 10.244.1.6 | worker-1',
   );
-  await expect(openDesign(pods)).rejects.toThrow('did not find any hosts with roles');
+  await expect(openDesign(pods)).rejects.toThrow('found no hosts with roles');
 });
 
 describe('a VIP in a comment of a hosts file', () => {
@@ -367,7 +367,7 @@ it.each(['name,ip,role\n', '主机名\tIP\t角色'])(
     const bytes = new TextEncoder().encode(text);
     const reading = await readAnyFile(bytes, 'hosts.csv');
     expect(reading.ok || renderMessage(reading.message, 'en')).toContain(
-      'did not find any hosts with roles',
+      'found no hosts with roles',
     );
   },
 );

@@ -60,7 +60,7 @@ describe('a named location', () => {
     'is refused if %j would take a host out of its zone',
     (named) => {
       expect(() => locateMasters([0, { rack: 'r1' }], [1, named])).toThrow(
-        'r1 is in zone-a, not in zone-b',
+        'r1 is already in zone-a, so it cannot also be in zone-b',
       );
     },
   );

@@ -50,7 +50,7 @@ describe('a cut link between two sites with a witness', () => {
       result: 'The API goes down in zone-b',
       what: 'The link between zone-a and zone-b is cut.',
       effect: 'Elsewhere, requests hang for up to 40 s.',
-      note: 'This is the worst case, with the etcd leader in zone-a. If the etcd leader is in zone-b, the API goes down in zone-a. If the etcd leader is in zone-c, the API stays up at both ends. Hosts at both ends of the link hold the VIP, so clients in zone-c may connect to the wrong end. Quorate assumes that no traffic is rerouted through zone-c.',
+      note: 'This is the worst case, with the etcd leader in zone-a. If the etcd leader is in zone-b, the API goes down in zone-a. If the etcd leader is in zone-c, the API stays up at both ends. Hosts at both ends of the link hold the VIP, so clients in zone-c may connect to the wrong one. Quorate assumes that no traffic is rerouted through zone-c.',
       caption:
         'This is the worst case, with the etcd leader in zone-a. Quorate assumes that no traffic is rerouted through zone-c.',
       advice:

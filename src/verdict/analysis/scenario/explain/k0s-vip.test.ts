@@ -18,7 +18,7 @@ it('keeps the VIP on a master whose API server stops', () => {
   const scenario = { failed: ['m1:kube-apiserver'] };
   const [side] = scenarioTexts(k0s(), scenario);
   expect(side?.moves).toEqual([]);
-  expect(side?.follows).toMatch(/master-1 holds .* forwards requests to the healthy masters/);
+  expect(side?.follows).toMatch(/master-1 still holds .* forwards requests to the healthy masters/);
   expect(side?.interrupted).toContainEqual(expect.stringMatching(/^0–1 s: .* to master-1 until/));
   expect(scenarioTexts(k0s('1.34.1'), scenario)[0]?.follows).toContain('Before k0s 1.34.2');
 });
