@@ -113,7 +113,7 @@ function missingParts(front: FrontKind, download: Download): string[] {
     'etcd image':
       !input.includes('deployment_type: internal') || /tag: "?3\.\d+\.\d+-0/.test(input),
     'node for pods': installer !== 'kubeasz' || /\[kube_node\]\n\d/.test(input),
-    'DNS record': !needsRecord || readme.includes(recordSteps[front] ?? `${host}\` resolve to`),
+    'DNS record': !needsRecord || readme.includes(recordSteps[front] ?? `oint \`${host}\` to`),
     certificate: !needsRecord || certificate?.includes(host),
     plugin: (pluginRows[installer] ?? /,8472,UDP/).test(read(/firewall\.csv$/)),
   };

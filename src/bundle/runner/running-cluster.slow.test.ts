@@ -263,7 +263,7 @@ it('finishes a reset, and names each hosts file that it leaves because of its ma
   for (const [name, text] of broken) {
     expect(hosts.read(`${name}/etc/hosts`)).toBe(text);
     expect(hosts.read(`${name}/etc/quorate/cluster`)).toBeUndefined();
-    expect(said).toMatch(new RegExp(`are unchanged[^]*${name}: \\S*/etc/hosts\n`));
+    expect(said).toMatch(new RegExp(`were not changed[^]*${name}: \\S*/etc/hosts\n`));
   }
   expect(hosts.read('worker-1/etc/hosts')).toBe(own);
 });

@@ -131,7 +131,9 @@ function inThreeZones(provider: 'aws' | 'azure', lastZone: string, lastSubnet: n
 
 const zoneWarnings = (from: Topology, to: Topology): string[] =>
   checkedPlan(from, to).notes.flatMap(
-    (note) => /leaves (.*), and Terraform would replace/.exec(renderMessage(note, 'en'))?.[1] ?? [],
+    (note) =>
+      /no longer run in (.*), and Terraform would replace/.exec(renderMessage(note, 'en'))?.[1] ??
+      [],
   );
 
 it.each([

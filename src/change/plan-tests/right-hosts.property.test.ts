@@ -189,7 +189,9 @@ describe('a cluster that was upgraded manually', () => {
           for (const ran of [start(options), hosts.setup()]) {
             const said = expectExitStatus(2, ran);
             expect(said).toContain(`Kubernetes v${running} is running on ${masters.join()}`);
-            expect(said).toContain(kubernetesVersion === '1.35' ? 'has v1.35.0' : 'has v1.35.2');
+            expect(said).toContain(
+              kubernetesVersion === '1.35' ? 'specifies v1.35.0' : 'specifies v1.35.2',
+            );
             expect(said).toContain(edit + running);
           }
           expect(filesOn(hosts, 'worker-2', 'master-4')).toEqual(before);

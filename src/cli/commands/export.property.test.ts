@@ -96,7 +96,7 @@ it('passes diff while it is fresh, and fails it after any edit of the design', a
         writeFileSync('design.json', edited);
         const { status, out } = await runCli(`diff design.json ${output}`);
         expect(status).toBe(1);
-        expect(out).toMatch(/^\d+ (?:added|removed|moved|changed)[^]*out of date/m);
+        expect(out).toMatch(/^\d+ changes?\b[^]*out of date/m);
         expect(out).not.toContain('No differences');
       },
     ),

@@ -238,7 +238,7 @@ describe('what the files of HAProxy say stays with the design', () => {
       'masters that all count as down',
       ['haproxy', ' check-ssl verify none', ''],
       'error',
-      'count',
+      'is marked as down',
       'unavailable',
     ],
     [

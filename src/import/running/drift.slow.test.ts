@@ -49,7 +49,7 @@ const changes: readonly Change[] = [
   {
     file: manifestPath('kube-apiserver'),
     process: 'kube-apiserver',
-    said: /^kube-apiserver on HOST: The/,
+    said: /^kube-apiserver on HOST: Not found on the host/,
   },
   {
     file: manifestPath('kube-apiserver'),

@@ -22,8 +22,11 @@ export class OwnAddresses {
    */
   applyManualTask({ text }: StepText): readonly [first: string, second: string] | undefined {
     const said = renderMessage(text, 'en');
-    this.#present.delete(/^Remove (\S+) from the network settings/.exec(said)?.[1] ?? '');
-    const [, second, first] = /^Add (\S+) to the network .* Keep (\S+) for now/.exec(said) ?? [];
+    this.#present.delete(
+      /^(?:Permanently r|R)emove (\S+) from the network settings/.exec(said)?.[1] ?? '',
+    );
+    const [, second, first] =
+      /^Add (\S+) permanently to the network .* Keep (\S+) for now/.exec(said) ?? [];
     if (first === undefined || second === undefined) return undefined;
     this.#present.add(second);
     return [first, second];
