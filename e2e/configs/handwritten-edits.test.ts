@@ -91,7 +91,7 @@ describeWith(['namespaces', 'haproxy', 'keepalived', 'curl', 'openssl'], 'a conf
       attempt --undo`,
     );
     expect({ results, said }).toMatchObject({ results: ['1', '1', '1 haproxy', '0 haproxy', '1'] });
-    expect(said).toMatch(/above the server lines[^]*API no longer responds[^]*revert your edit/);
+    expect(said).toMatch(/above the server lines[^]*API no longer responds[^]*take it back/);
     expect(edit + said).not.toMatch(/^- /m);
     expect(undo).toBe('');
   });

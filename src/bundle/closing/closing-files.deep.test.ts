@@ -185,7 +185,7 @@ describe('label-nodes.sh', () => {
         'en',
       );
       expect(files.find(({ path }) => path === 'README.md')?.content).toContain(
-        'no unique node label for 亦庄, 通州,',
+        'not have a unique node label for 亦庄, 通州,',
       );
     },
   );

@@ -127,7 +127,9 @@ it('checks the login and sudo separately', () => {
     bank,
   );
   expect(status).toBe(1);
-  expect(stderr).toMatch(/fails on master-3\..*works on lb-1,lb-2, but sudo fails/s);
+  expect(stderr).toMatch(
+    /^Cannot log in as \S+ on master-3\..*works on lb-1,lb-2, but sudo fails/s,
+  );
   for (const login of [{}, bank])
     expect(runShellLine('./on lb-1 --login', login)).toMatchObject({ status: 0, stderr: '' });
 });

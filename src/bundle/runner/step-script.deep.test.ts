@@ -289,7 +289,7 @@ it('never advises a command that goes further than --to', () => {
   for (const status of [2, 3, 1, 0]) {
     const ran = run(words);
     expect(ran).toMatchObject({ status, did: [] });
-    words = /with: sh change\.sh (.*)/.exec(ran.said)?.[1]?.split(' ') ?? [];
+    words = /(?:with|run): sh change\.sh (.*)/.exec(ran.said)?.[1]?.split(' ') ?? [];
   }
   expect(run(words).did).toEqual(['b']);
 });
@@ -305,8 +305,8 @@ it('says once where to look while a check keeps failing', () => {
     writeStepScript({
       check: [stepCommands(`for n in $(seq ${count}); do echo ended master >&4; done`)],
     });
-  expect(attempts(2)().said).not.toContain('still');
-  expect(attempts(20)().said.match(/still.*logs\/1-check-1\.log/g)).toHaveLength(1);
+  expect(attempts(2)().said).not.toContain('Still waiting');
+  expect(attempts(20)().said.match(/Still waiting.*logs\/1-check-1\.log/g)).toHaveLength(1);
 });
 
 it('does not begin while a host that is said to be lost still runs', () => {

@@ -136,7 +136,7 @@ it('asks an old kubeadm only about its ConfigMap, and about the design after the
   expect(steps('install-files').at(-1)?.run).toMatch(/sh -s files-\d[^]*upload-config/);
   // `--from 2` skips only the dry runs, because they end step 1. No later step offers it.
   expect(steps('prepare')[0]?.check).toMatch(
-    /NAME: "VALUE"[^]*--from 2`\.\n.*<check-manifests\.sh$/,
+    /NAME: "VALUE"[^]*--from 2`\. Those edits will be lost\.\n.*<check-manifests\.sh$/,
   );
   expect(steps('install-files').at(-1)?.run).not.toContain('--from');
 });

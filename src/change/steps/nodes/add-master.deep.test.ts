@@ -44,7 +44,7 @@ it('first installs the programs in the version that the cluster runs', () => {
   const { plan, steps } = planWithTexts(design(1, '1.36.2'), design(3, '1.37.4'));
   for (const { run } of steps('add-master')) {
     const [, version, folder] =
-      /kubectl (\S+), .*`(files-\d+)\/tools\/packages\.sh`/.exec(run) ?? [];
+      /version (\S+) of kubelet, .*`(files-\d+)\/tools\/packages\.sh`/.exec(run) ?? [];
     const at = plan.steps.find(({ kind }) => kind === 'add-master');
     expect(version).toBe(at?.topology.cluster.kubernetesVersion);
     const files = plan.files.find((each) => each.folder === folder);

@@ -145,7 +145,7 @@ nodeRegistration: { name: NAME }
     expect(older.notes).toEqual([
       expect.stringMatching(/^1 .*no controlPlaneEndpoint/),
       expect.stringMatching(/^3 .*“stable” is not a version number/),
-      expect.stringMatching(/^5 .*scheduler.extraArgs as a mapping/),
+      expect.stringMatching(/^5 .*scheduler.extraArgs to be a mapping/),
     ]);
     const ancient = clusterConfig('', 'v1alpha2').replace('Cluster', 'Master');
     expect(readConfig(kubeadmReader, ancient).notes).toEqual([
