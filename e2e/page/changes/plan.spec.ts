@@ -119,7 +119,7 @@ test('a plan asks which version runs, and a replaced master is no rename', async
   await expect(changes.root).toContainText('Add master m4');
   await expect(changes.root).not.toContainText('Add 1 worker');
   await changes.show('changes');
-  await expect(changes.rows).toContainText([/^m4New/, /^m3Removed/]);
+  await expect(changes.rows).toContainText([/^m4Added/, /^m3Removed/]);
 });
 
 test('a download is not a deployment, and the answer lasts until the next one', async ({

@@ -107,7 +107,7 @@ test('a choice and a rule are found, and open their place', async ({ unopened: d
   await expect(focusIn('cluster.installer')).toBeVisible();
   await go('external etcd', 'etcd topology');
   await expect(focusIn('etcd-cluster.placement')).toBeVisible();
-  await go('nginx', 'Software');
+  await go('nginx', 'Load balancer software');
   await expect(focusIn('load-balancer.software')).toBeVisible();
   await go('proxy on each node', 'API endpoint');
   await expect(designer.frontChoice('nodeProxy')).toBeVisible();
