@@ -146,7 +146,9 @@ test('an edit is compared with the state when opened', async ({ unopened: design
 
   await changes.root.getByRole('button', namedBy('changes:copy')).click();
   await expect(designer.toast('Markdown')).toBeVisible();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/Zone failures.*\| better \|/);
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
+    /Zone failures.*\| better \|/,
+  );
 
   await changes.root.getByRole('button', namedBy('changes:swap')).click();
   await expect(changes.meaning('zone-a')).toHaveText(outcomes.toReversed());

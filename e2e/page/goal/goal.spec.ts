@@ -152,7 +152,9 @@ test('Escape and the browser’s Back close the dialog, and lose no answer', asy
   const hosts = ['a', 'b', 'c'].map((zone, at) => `cp-${zone}\t10.20.1.1${at}\tsite-${zone}`);
   await both.click();
   await dialog.getByRole('button', { name: 'Add a zone', exact: true }).click();
-  await expect(dialog.getByRole('listitem').first()).toContainText('a host while a zone is down');
+  await expect(dialog.getByRole('listitem').first()).toContainText(
+    'a host failure while a zone is down',
+  );
   await dialog.getByText('Use your own hosts').click();
   await list.fill(hosts.join('\n'));
   await list.blur();

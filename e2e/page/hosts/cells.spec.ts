@@ -15,7 +15,7 @@ test('cells are typed over, pasted into and undone, and a wrong one says why', a
   // A typed wrong address is refused, but a pasted block arrives whole.
   await page.evaluate(() => navigator.clipboard.writeText('10.0.0.300\n10.0.0.22\n'));
   await keyboard.press('Control+v');
-  await expect(address).toHaveAccessibleDescription(/10\.0\.0\.300.*not an IP address/);
+  await expect(address).toHaveAccessibleDescription(/10\.0\.0\.300.*not a valid IP address/);
   await expectAccessible(designer, 'a wrong value', '[data-panel=hosts]');
   await designer.openPanel('problems');
   await page.getByRole('button', namedBy('problems:inHosts')).click();

@@ -60,7 +60,7 @@ test('Hosts lists the networks that the host subnets lack, and one action confir
   await designer.hostsCell('Network 10.1.0.0/24').fill('10.1.0.0/26');
   await designer.hostsCell('Network 10.2.0.0/24').focus();
   const missing = page.getByText('Confirm each subnet');
-  await expect(missing).toContainText('lack 10.2.0.0/24, 10.3.0.0/24.');
+  await expect(missing).toContainText('not listed 10.2.0.0/24, 10.3.0.0/24 under host subnets.');
   await page.getByRole('button', { name: 'Confirm 10.2.0.0/24' }).click();
   await expect(designer.hostsCell('Network 10.2.0.0/24')).toBeFocused();
   await designer.hostsCell('Network 10.3.0.0/24').press('Enter');

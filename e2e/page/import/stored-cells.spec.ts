@@ -21,7 +21,7 @@ test('the cells of a v1 file are shown after a reload, and an answer uses them',
   await designer.openPanel('problems');
   const problems = designer.panel('problems');
   await expect(problems).toContainText('cp-3 (Status: Planned; Remark: on loan until May)');
-  await expect(problems).toContainText('“Node” (pve1, pve2)');
+  await expect(problems).toContainText('“Node” column (pve1, pve2)');
   await expectAccessible(designer, 'stored cells');
   await problems.getByRole('button', { name: 'Hypervisors' }).click();
   const { text } = await designer.saveFile();

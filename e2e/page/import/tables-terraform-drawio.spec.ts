@@ -161,7 +161,7 @@ test('an unused shape with two masters is asked about, and becomes their hypervi
   const note = page.getByText('In the imported diagram, but not part of the topology');
   await expect(verdict.root).toContainText('if “Old Tower” is not a hypervisor');
   await expect(note).toBeVisible();
-  await page.getByRole('button', { name: 'A hypervisor' }).click();
+  await page.getByRole('button', { name: 'A hypervisor', exact: true }).click();
   await expect(verdict.root).toContainText('Fails if Old Tower is lost');
   await expect(note).toBeHidden();
 });

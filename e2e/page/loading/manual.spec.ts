@@ -99,7 +99,7 @@ test('Menu, Glossary and the search open the manual in the language and theme of
   await expect(tab.locator('[aria-current=page]')).toHaveText('Host Quorate for your team');
   await expect(tab.getByRole('link', { name: 'nginx-subfolder.conf' })).toBeVisible();
   // The page “Performance” is not part of the site.
-  await expect(tab.getByText('Performance has the measured times')).toBeVisible();
+  await expect(tab.getByText('See Performance for timings')).toBeVisible();
   await expect(tab.getByRole('link', { name: 'Performance' })).toHaveCount(0);
   await tab.getByRole('link', { name: 'Open the designer' }).click();
   await expect(tab).toHaveURL(baseURL ?? '');

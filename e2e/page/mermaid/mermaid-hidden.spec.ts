@@ -29,7 +29,7 @@ test('the text omits counted workers and domains, and Apply keeps them', async (
     text
       .replace('(cp-1)', '(athos)')
       .replace(/.*cp-3.*\n/, '')
-      .replace('4 workers', '5 workers'),
+      .replaceAll('4 workers', '5 workers'),
   );
   await expect(mermaid.state).toContainText('removes the master cp-3');
   await mermaid.decide('apply');

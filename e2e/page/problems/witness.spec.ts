@@ -22,7 +22,7 @@ test('a witness stays an etcd-only host, from its problem and from the verdict l
   await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design) });
   await designer.openPanel('problems');
   const problem = problems.of(rule);
-  await expect(problem).toContainText('Member “witness”');
+  await expect(problem).toContainText('etcd member “witness”');
   await expect(problem.getByRole('button', { name: 'Add a master on its host' })).toBeVisible();
   await problem.getByRole('button', { name: keep }).click();
   await expect(problem).toHaveCount(0);
