@@ -66,5 +66,5 @@ test('Hosts lists the networks that the host subnets lack, and one action confir
   await designer.hostsCell('Network 10.3.0.0/24').press('Enter');
   await expect(missing).toBeHidden();
   await designer.undoButton(/Confirm 10.3.0.0/).click();
-  await expect(missing).toContainText('lack 10.3.0.0/24.');
+  await expect(missing).toContainText('not listed 10.3.0.0/24 under host subnets.');
 });
