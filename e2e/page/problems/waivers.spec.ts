@@ -171,7 +171,9 @@ test('all safe fixes are previewed, applied and undone as one step', async ({ de
   await page.keyboard.press('Control+z');
   await expect(problems.of('lb/vrid-range')).toHaveCount(1);
   await expect(row).toContainText(partOfLabel('problems:whatToDo'));
-  expect(Math.abs((await place()) - placed)).toBeLessThanOrEqual(2);
+  // It keeps the focus too, so it may move out from under the group's new heading of 28 px.
+  await expect(row.locator(':focus')).toBeVisible();
+  expect(Math.abs((await place()) - placed)).toBeLessThanOrEqual(28);
   expect(await designer.saveFile()).toEqual(before);
 });
 
