@@ -33,7 +33,7 @@ const texts = localizedTexts({
   giveUp:
     'If `--encryption-provider-config` is listed, you must keep that flag, or Secrets would become unreadable. If it is not listed, and you do not need the listed manifest edits, you can continue with `sh change.sh --from 2`. Those edits will be lost.',
   unpatched:
-    'The new master {name} has no patches, so this dry run does not apply any. To give it the same patches as the other masters, set the same patch directory for it in the target design.',
+    'No kubeadm patches are set for the new master {name}, so this dry run uses none. To give it the same patches as the other masters, set the same patch directory for it in the target design.',
 });
 
 const manifestScriptName = 'check-manifests.sh';
