@@ -37,7 +37,7 @@ const editFields: Readonly<Record<string, readonly [fields: string, file?: strin
   replace: ['from=prd to=stg'],
   'keep-names': [''],
   network: ['from=10.20.0.0/16 to=10.30.0.0/16'],
-  subnet: ['in=site-3 to=10.40.0.0/16'],
+  subnet: ['in=site-3 from=10.20.0.0/24 to=10.40.0.0/24'],
   service: ['name=Harbor on=nl-prd-wk1'],
   note: ['text=hello on=nl-prd-wk1'],
   scenario: ['name=two action=fail targets=site-1'],
