@@ -1,5 +1,5 @@
 import { copySelectedElements, isEmptyCopy } from '../../../design/commands/parts/copy-part.ts';
-import { pastedTopLevelIds, planDuplicate } from '../../../design/commands/parts/plan-paste.ts';
+import { planDuplicate } from '../../../design/commands/parts/plan-paste.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { CopiedPart } from '../../../design/model/copied-part.ts';
 import { serialiseCopiedSelection } from '../../../design/persistence/write-part.ts';
@@ -8,6 +8,7 @@ import { deleteElements } from '../../platform/react/edit.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
 import { existingIds } from '../../store/membership.ts';
 import { serviceWithId } from '../../../design/services/services.ts';
+import { addAndSelectCopies } from './add-copies.ts';
 
 const texts = localizedTexts({
   notWritten: 'The browser blocked copying. Press Ctrl/Cmd+C (or X) on the canvas instead.',
@@ -77,19 +78,9 @@ export async function pasteFromClipboard(workspace: Workspace): Promise<void> {
   await pasteText(workspace, text);
 }
 
-export function duplicateSelection({ document, session }: Workspace): void {
-  const { topology: before, dispatch } = document.getState();
-  const index = topologyIndex(before);
-  const ids = existingIds(before, session.getState().selection);
-  const command = planDuplicate(index, ids);
-  if (command === undefined) return;
-  const result = dispatch(command);
-  const { notify, select, requestView } = session.getState();
-  if (!result.ok) {
-    notify('warning', result.reason);
-    return;
-  }
-  const made = pastedTopLevelIds(before, result.topology);
-  select(made);
-  requestView('reveal', made);
+export async function duplicateSelection(workspace: Workspace): Promise<void> {
+  const { topology } = workspace.document.getState();
+  const ids = existingIds(topology, workspace.session.getState().selection);
+  const command = planDuplicate(topologyIndex(topology), ids);
+  if (command !== undefined) await addAndSelectCopies(workspace, command);
 }

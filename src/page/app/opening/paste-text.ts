@@ -1,8 +1,4 @@
-import {
-  pastedTopLevelIds,
-  planPaste,
-  type PastePlace,
-} from '../../../design/commands/parts/plan-paste.ts';
+import { planPaste, type PastePlace } from '../../../design/commands/parts/plan-paste.ts';
 import { mayListHosts, whyNoHostList } from '../../../design/lists/read-table.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
@@ -14,6 +10,7 @@ import {
 } from '../../../design/persistence/part-text.ts';
 import { planNamesPaste } from '../../features/hosts/plan-cell-paste.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
+import { addAndSelectCopies } from '../actions/add-copies.ts';
 import { openFiles, pastedFile } from './open-files.ts';
 
 const texts = localizedTexts({
@@ -64,30 +61,23 @@ function pasteHostRows({ document, session }: Workspace, text: string): void {
   else set({ dialog: { id: 'paste-rows', text, ...(names?.is === 'list' && names) } });
 }
 
-function pasteCopiedElements({ document, session }: Workspace, text: string): void {
-  const { notify, select, requestView, pointer } = session.getState();
+async function pasteCopiedElements(workspace: Workspace, text: string): Promise<void> {
+  const { document, session } = workspace;
+  const { notify, pointer } = session.getState();
   const reading = parseCopiedSelection(text, pastedFile);
   if (!reading.ok) {
     notify('error', reading.message);
     return;
   }
-  const { topology: before, dispatch } = document.getState();
-  const index = topologyIndex(before);
+  const index = topologyIndex(document.getState().topology);
   const at: PastePlace = pointer?.() ?? {};
   const host = hasRoomOnHost(index, reading.part, at.host) ? at.host : undefined;
   const { cut, set } = session.getState();
   const comesBack = cut?.text.trim() === text.trim() && isAbsentFromDesign(index, reading.part);
   const from = comesBack ? cut?.from : undefined;
   const place = { ...at, host };
-  const result = dispatch(planPaste(index, reading.part, place, from));
-  if (!result.ok) {
-    notify('warning', result.reason);
-    return;
-  }
-  set({ cut: null });
-  const made = pastedTopLevelIds(before, result.topology);
-  select(made);
-  requestView('reveal', made);
+  const command = planPaste(index, reading.part, place, from);
+  await addAndSelectCopies(workspace, command, () => set({ cut: null }));
 }
 
 /** Whether no element of a part is in the design: it was cut, and the cut was not undone. */
