@@ -16,6 +16,7 @@ import { planEtcdPlacement } from '../../design/commands/layers/etcd-placement.t
 import { devicesIn } from '../../design/model/load-balancing/devices.ts';
 import { isStandIn } from '../../design/site/value-settings.ts';
 import type { OptionValues } from '../command.ts';
+import { nearestWord } from '../help/nearest.ts';
 import { someElementNames, resolveLocationOrHost } from '../names.ts';
 import { withNewValueAt, withValueAt } from './document-path.ts';
 import { idOfElementName, propertyOwners } from './element-names.ts';
@@ -29,6 +30,7 @@ const texts = localizedTexts({
   owner:
     '“{path}”: use NAME.property, where NAME is {parts}, or one of {names}. A path such as hosts.0.name must already exist in the file.',
   property: '“{path}”: unknown property. Valid properties: {known}.',
+  nearProperty: '“{path}”: unknown property. Did you mean {name}.{near}?',
   field: '“{path}”: unknown field “{field}”. Use {shape}.',
   noteOwner: '“{path}”: use NAME.note with the name of a host or a zone, or design.note.',
   noteText: '“{path}”: a note must be a string. Put it in quotes.',
@@ -130,6 +132,10 @@ export function commandForSetting(
     }
     const kinds = [...(part === undefined ? [] : [part]), ...owners.map(({ owner }) => owner)];
     const known = new Set(kinds.flatMap((owner) => Object.keys(properties[owner].rows)));
+    const near = nearestWord(key, [...known]);
+    // A much longer name is only one of several guesses, so the list helps more.
+    if (voice.reader === 'person' && near !== undefined && near.length <= key.length + 2)
+      refuse(texts.nearProperty, { path, name, near });
     return kinds.length === 0
       ? refuse(texts.owner, { path, parts: settableParts, names: someElementNames(index) })
       : refuse(texts.property, { path, known: [...known] });

@@ -4,6 +4,7 @@ import type { TopologyDiff } from '../../design/diff/diff-topologies.ts';
 import { sortStructuralChangesFirst, type Change } from '../../design/diff/list-changes.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message, verbatim } from '../../design/model/message.ts';
+import { sameValue } from '../../design/model/utils/same-value.ts';
 import {
   diffSummaryLines,
   hostDifferenceLists,
@@ -23,9 +24,13 @@ const texts = localizedTexts({
 export function comparisonSections(compared: ComparedDesigns, names: DiffNames): TerminalSection[] {
   const { before, after, diff, hosts, stale, limits = [] } = compared;
   const sentencesOf = (part: TopologyDiff) =>
-    changeSentences(sortStructuralChangesFirst(everyChange(part)), before, after);
-  // The verdict shows which questions are open, so they are listed only if nothing else differs.
-  const main = sentencesOf(withoutOpenQuestions(diff));
+    changeSentences(
+      sortStructuralChangesFirst(everyChange(withoutRepeatedNames(part))),
+      before,
+      after,
+    );
+  // Open questions and placeholders are listed only if nothing else differs.
+  const main = sentencesOf(withoutBookkeeping(diff));
   const changes = main.length > 0 ? main : sentencesOf(diff);
   const counted = verbatim([
     message(texts.count, { count: changes.length }),
@@ -44,12 +49,27 @@ export function comparisonSections(compared: ComparedDesigns, names: DiffNames):
   ];
 }
 
-function withoutOpenQuestions(diff: TopologyDiff): TopologyDiff {
+function withoutBookkeeping(diff: TopologyDiff): TopologyDiff {
   const settings = diff.settings.map((each) => ({
     ...each,
-    fields: each.fields.filter(({ field }) => each.part !== 'checks' || field !== 'unknown'),
+    fields: each.fields.filter(
+      ({ field }) => each.part !== 'checks' || !['unknown', 'placeholders'].includes(field),
+    ),
   }));
   return { ...diff, settings };
+}
+
+/** Drops the renaming of a component that has the name of its host in both designs. */
+function withoutRepeatedNames(diff: TopologyDiff): TopologyDiff {
+  const hosts = new Map(
+    diff.elements.flatMap((each) => (each.collection === 'hosts' ? [[each.id, each]] : [])),
+  );
+  const elements = diff.elements.map((each) => {
+    const host = hosts.get(String(each.after?.['host']));
+    const renaming = host?.fields.find(({ field }) => field === 'name');
+    return { ...each, fields: each.fields.filter((field) => !sameValue(field, renaming)) };
+  });
+  return { ...diff, elements };
 }
 
 /** Groups nothing, so that the list agrees with JSON. */

@@ -79,7 +79,7 @@ function endpointSection(design: ReportedDesign): TerminalSection {
   const below = [
     { command: design.edit(`--apply ${offer.id}`) },
     asSentences(effects),
-    verdict && message(texts.result, { verdict }),
+    verdict && message(texts.result, { verdict: asSentences(verdict) }),
     verdict && otherAssumptions(designAfter(design.checked.index, offer)),
   ];
   const head = message(texts.heading, { heading: name });

@@ -43,7 +43,7 @@ export function readDesignToShow({ file, source, checked }: CheckedDesign): Repo
 }
 
 /** A design file that is named after `input`, and replaces no file. */
-function freeDesignPath(input: string): string {
+export function freeDesignPath(input: string): string {
   const [, stem = 'design'] = /^(?!FILE$)(.*?[\p{L}\p{N}])(?:\.\w+)?[/\\]?$/u.exec(input) ?? [];
   let path = `${stem}.topology.yaml`;
   for (let number = 2; existsSync(path); number += 1) path = `${stem}-${number}.topology.yaml`;
