@@ -69,6 +69,9 @@ const ways: Readonly<Record<CommandType, RequestedChanges | string>> = {
   'add-note': { do: ['note on=lb-1 text=On loan'] },
   'update-note': { do: ['note on=lb-1 text=A'], set: { 'lb-1.note': 'B' } },
   'remove-note': { do: ['note on=lb-1 text=A'], set: { 'lb-1.note': '' } },
+  'replace-addresses': {
+    do: ['note on=lb-1 text=VIP 10.0.0.10', 'network from=10.0.0.0/24 to=10.7.0.0/24'],
+  },
   keep: { do: ['keep-names'] },
   suggest: 'Only the page suggests values. A script states them.',
   'set-layout': 'Positions on the canvas mean nothing to the cluster.',

@@ -35,6 +35,35 @@ it('moves hosts, VIP, endpoint and subnet together, and leaves other machines', 
   });
 });
 
+it('replaces the moved addresses in free texts, but only whole ones', () => {
+  const stays = 'DNS 10.0.0.2, 10.0.0.110, 110.0.0.11, 1.10.0.0.11 and 10.0.0.11.5';
+  const design = cluster().with((each) => {
+    each.metadata.description = 'API: https://10.0.0.100:6443';
+    each.endpoints[0]!.name = 'VIP 10.0.0.100';
+    each.notes = [
+      { id: 'note-1', text: '地址10.0.0.11,10.0.0.12 and VIP 10.0.0.100.' },
+      { id: 'note-2', text: stays },
+    ];
+  });
+  expect(moved(design, '10.7.0.0/16', '10.0.0.0/16')).toMatchObject({
+    metadata: { description: 'API: https://10.7.0.100:6443' },
+    endpoints: [{ name: 'VIP 10.7.0.100' }],
+    notes: [{ text: '地址10.7.0.11,10.7.0.12 and VIP 10.7.0.100.' }, { text: stays }],
+  });
+});
+
+it('replaces a moved IPv6 address in a note, however it is spelled', () => {
+  const design = topology()
+    .stacked(1)
+    .with((each) => {
+      each.hosts[0]!.addresses = ['fd00::11'];
+      each.notes = [{ id: 'note-1', text: '[FD00:0::11]:22, fd00::11: not fd00::11:1' }];
+    });
+  expect(moved(design, 'fd07::/64', 'fd00::/64').notes).toMatchObject([
+    { text: '[fd07::11]:22, fd07::11: not fd00::11:1' },
+  ]);
+});
+
 it.each([
   ['contains them', '10.0.0.0/16', ['10.0.0.11', '10.0.0.12', '10.0.0.13']],
   ['is smaller', '10.7.0.32/27', ['10.7.0.43', '10.7.0.44', '10.7.0.45']],
