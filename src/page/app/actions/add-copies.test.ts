@@ -1,6 +1,6 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { topology } from '../../../testing/topology-builder.ts';
-import { runJob } from '../../platform/jobs/client.ts';
+import * as client from '../../platform/jobs/client.ts';
 import { precomputeCommand } from '../../platform/jobs/edits.ts';
 import { mostHostsWithoutWorker } from '../../platform/react/long-edit.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
@@ -9,8 +9,9 @@ import { createSessionStore } from '../../store/session-store.ts';
 import { pasteText } from '../opening/paste-text.ts';
 import { duplicateSelection, selectionAsClipboardText } from './clipboard.ts';
 
-vi.mock('../../platform/jobs/client.ts');
-afterEach(() => vi.resetAllMocks());
+// A spy also reaches the modules that an earlier test file has loaded. `vi.mock` does not.
+beforeEach(() => void vi.spyOn(client, 'runJob'));
+afterEach(() => void vi.restoreAllMocks());
 
 function withSelectedZone(workers: number) {
   const design = topology()
@@ -33,11 +34,11 @@ describe.each([
     const workspace = withSelectedZone(2);
     void copy(workspace);
     expect(workspace.document.getState().topology.hosts).toHaveLength(6);
-    expect(runJob).not.toHaveBeenCalled();
+    expect(client.runJob).not.toHaveBeenCalled();
   });
 
   it('edits a large design with progress, selects the copy and is one undo step', async () => {
-    vi.mocked(runJob).mockImplementation(
+    vi.mocked(client.runJob).mockImplementation(
       async (_name, input) => precomputeCommand(structuredClone(input) as never) as never,
     );
     const workspace = withSelectedZone(mostHostsWithoutWorker);

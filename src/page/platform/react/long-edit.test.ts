@@ -1,16 +1,17 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { planReplaceWord } from '../../../design/commands/series/replace-word.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { createDocumentStore } from '../../store/document-store.ts';
 import { createSessionStore } from '../../store/session-store.ts';
-import { runJob } from '../jobs/client.ts';
+import * as client from '../jobs/client.ts';
 import { planLayerChange, precomputeCommand, precomputeLayerChange } from '../jobs/edits.ts';
 import { mostHostsWithoutWorker, runLongEdit } from './long-edit.ts';
 
-vi.mock('../jobs/client.ts');
-afterEach(() => vi.resetAllMocks());
+// A spy also reaches the modules that an earlier test file has loaded. `vi.mock` does not.
+beforeEach(() => void vi.spyOn(client, 'runJob'));
+afterEach(() => void vi.restoreAllMocks());
 
 /** Starts to replace a word in a design. The job ends with `finish`, or when it is cancelled. */
 function startReplacing(workers: number) {
@@ -20,7 +21,7 @@ function startReplacing(workers: number) {
   const { command } = planReplaceWord(indexTopology(before), { from: 'master', to: 'cp' });
   const input = { topology: before, command };
   const job = Promise.withResolvers<ReturnType<typeof precomputeCommand>>();
-  vi.mocked(runJob).mockImplementation((_name, _input, options) => {
+  vi.mocked(client.runJob).mockImplementation((_name, _input, options) => {
     options?.signal?.addEventListener('abort', () => job.reject(new Error('cancelled')));
     return job.promise as never;
   });
@@ -44,7 +45,7 @@ function startReplacing(workers: number) {
 it('edits a small design at once', () => {
   const { document } = startReplacing(2);
   expect(document.getState().topology.hosts[0]?.name).toBe('cp-1');
-  expect(runJob).not.toHaveBeenCalled();
+  expect(client.runJob).not.toHaveBeenCalled();
 });
 
 it('edits a large design with progress, as one undo step', async () => {
