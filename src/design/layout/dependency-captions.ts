@@ -27,6 +27,7 @@ const captionsByOwner = memoizeWeak((index: TopologyIndex) => {
       const owners = index.hostsOn
         .get(id)
         ?.map((host) => (domainOfKind(index, host, kind) ?? host).id);
+      if (owners === undefined) return [];
       const home = domainOfKind(index, { failureDomain: domain.parent }, kind);
       // A location that only uses the array also says where the array is.
       return [...new Set(owners)].map((owner) => ({
