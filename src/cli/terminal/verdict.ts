@@ -8,7 +8,7 @@ import {
 import { skippedInputLines } from '../../design/model/provenance/left-out.ts';
 import { joinWithSemicolons } from '../../report/blocks/inline.ts';
 import { judge } from '../../verdict/judge/judge.ts';
-import { unnamedConditionsOf } from '../../verdict/statement/describe-survival.ts';
+import { countedConditionsOf } from '../../verdict/judge/counted-conditions.ts';
 import { asSentences, describeNeeds } from '../../verdict/statement/statement.ts';
 import { confirmId } from '../edit/answer-ids.ts';
 import type { TerminalSection } from './layout.ts';
@@ -48,12 +48,8 @@ export function verdictSection(index: TopologyIndex, before?: TopologyIndex): Te
 
 /** Spells out the verdict's “and 2 other assumptions hold”. */
 export function otherAssumptions(index: TopologyIndex): Message | undefined {
-  const said = judge(index);
-  const conditions = unnamedConditionsOf(index, said);
-  if (said.condition === undefined || conditions.length === 0) return undefined;
-  // An error can replace the sentence that has the condition.
-  if (!renderMessage(said.sentence, 'en').includes(renderMessage(said.condition, 'en')))
-    return undefined;
+  const conditions = countedConditionsOf(index);
+  if (conditions.length === 0) return undefined;
   return message(texts.others, { conditions: joinWithSemicolons(conditions) });
 }
 
