@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest';
 import { countCases } from '../../testing/generators/count-cases.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { verbatim } from '../model/message.ts';
-import { topologySchema, type Topology } from '../model/topology.ts';
+import { topologySchema, type Host, type Topology } from '../model/topology.ts';
 import { applyOrThrow } from './apply.ts';
 import { batch } from './batch.ts';
 import type { Command } from './command.ts';
@@ -26,6 +26,7 @@ const someDomain = fc.constantFrom(...base.failureDomains.map(({ id }) => id));
 const someName = fc.constantFrom('worker-1', 'lost-1', 'lost-2', 'fra-wk-1');
 const someAddress = fc.constantFrom('10.0.0.6', '10.0.0.77', '10.7.0.1', '10.7.0.2');
 const someHosts = fc.subarray(hostIds);
+const seriesName = (at: number): string => `${base.failureDomains[at % 3]?.name}-node-${at}`;
 
 /** A design with all that an edit of a host can affect: questions, VLANs, suggestions, positions. */
 const someDesign: fc.Arbitrary<Topology> = fc
@@ -33,11 +34,12 @@ const someDesign: fc.Arbitrary<Topology> = fc
     asked: someHosts,
     inVlan: someHosts,
     suggested: someHosts,
+    inSeries: someHosts,
     placed: someHosts,
     leftOut: fc.subarray(['lost-1', 'worker-1', '10.7.0.1']),
     environment: fc.constantFrom(base.cluster.environment, 'aws'),
   })
-  .map(({ asked, inVlan, suggested, placed, leftOut, environment }) =>
+  .map(({ asked, inVlan, suggested, inSeries, placed, leftOut, environment }) =>
     topologySchema.parse({
       ...base,
       cluster: { ...base.cluster, environment },
@@ -45,7 +47,8 @@ const someDesign: fc.Arbitrary<Topology> = fc
         ...host,
         failureDomain: base.failureDomains[at % 3]?.id,
         ...(inVlan.includes(host.id) && { vlan: 120 }),
-        ...(suggested.includes(host.id) && { placeholders: host.addresses }),
+        ...(inSeries.includes(host.id) && { name: seriesName(at) }),
+        ...(suggested.includes(host.id) && { placeholders: [seriesName(at), ...host.addresses] }),
       })),
       layout: Object.fromEntries(placed.map((id) => [id, { x: 1, y: 2 }])),
       checks: {
@@ -76,7 +79,11 @@ const update = (
     .map((fields) => ({ type: 'update-element', collection, ...fields }));
 
 const hostPatch = fc.record(
-  { name: someName, addresses: fc.array(someAddress, { maxLength: 1 }), vlan: fc.constant(130) },
+  {
+    name: someName,
+    addresses: fc.array(someAddress, { maxLength: 1 }),
+    vlan: fc.constantFrom(120, 130),
+  },
   { requiredKeys: [] },
 );
 const usualCommand = fc.oneof<fc.Arbitrary<Command>[]>(
@@ -118,15 +125,26 @@ it('gives the result or the refusal of its commands in turn', async () => {
   );
 });
 
-it('shows the whole design only to the first of many edits of workers', () => {
-  const design = topology().zones(1).stacked(3).workers(20).build();
-  const failureDomain = design.failureDomains[0]!.id;
-  const commands = design.hosts.slice(3).flatMap(({ id }): Command[] => [
-    { type: 'rename', id, name: `new-${id}` },
-    { type: 'move-host', host: id, failureDomain },
-    { type: 'update-element', collection: 'hosts', id, patch: { cpus: 4 } },
-  ]);
+/** The commands that run on a design with more than a few hosts. */
+function passesOf(design: Topology, commands: readonly Command[]): Command[] {
   const edit = vi.fn<typeof applyOrThrow>(applyOrThrow);
   inOneBatch(design, commands, edit);
-  expect(edit.mock.calls.filter(([{ hosts }]) => hosts.length > 1)).toHaveLength(1);
+  return edit.mock.calls.flatMap(([{ hosts }, command]) => (hosts.length > 3 ? command : []));
+}
+
+it.each<[string, Partial<Host>]>([
+  ['typed addresses', {}],
+  ['a VLAN', { vlan: 120 }],
+  ['no address', { addresses: [] }],
+  ['a placeholder address', { addresses: ['10.0.9.9'], placeholders: ['10.0.9.9'] }],
+])('shows the whole design only to the first of many edits of workers with %s', (_, fields) => {
+  const plain = topology().zones(1).stacked(3).workers(20).build();
+  const hosts = plain.hosts.map((host, at) => (at < 3 ? host : { ...host, ...fields }));
+  const failureDomain = plain.failureDomains[0]!.id;
+  const commands = hosts.slice(3).flatMap(({ id }, at): Command[] => [
+    { type: 'rename', id, name: `new-${id}` },
+    { type: 'move-host', host: id, failureDomain },
+    { type: 'update-element', collection: 'hosts', id, patch: { addresses: [`10.7.0.${at + 9}`] } },
+  ]);
+  expect(passesOf({ ...plain, hosts }, commands)).toEqual([commands[0]]);
 });

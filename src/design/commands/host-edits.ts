@@ -3,12 +3,13 @@
  * the design that has only the hosts and roles that it names, so that its cost does not grow with
  * the design. The results are merged at the end.
  */
-import { hasNoRealAddress } from '../model/provenance/placeholders.ts';
 import type { Component, Host, Topology } from '../model/topology.ts';
 import { groupBy } from '../model/utils/group-by.ts';
 import { memoizeWeak } from '../model/utils/memoize.ts';
+import { VlanSubnets } from './after-edit/vlan-subnets.ts';
 import type { Command } from './command.ts';
 import type { Edit } from './definition.ts';
+import { hasMovableSuggestions } from './moving/suggestions-after-move.ts';
 
 /** Whether a command changes only the elements that it names, and no reference between elements. */
 export const isHostEdit = (command: Command): boolean => targetsOf(command).length > 0;
@@ -21,13 +22,6 @@ function targetsOf(command: Command): readonly string[] {
     ['hosts', 'components'].includes(command.collection) &&
     !['host', 'failureDomain', 'parent'].some((key) => key in command.patch);
   return isPlainPatch ? [command.id] : [];
-}
-
-/** Whether the result depends on other hosts: for a suggested name or address, or a stale VLAN. */
-function readsOtherHosts(command: Command, host: Host): boolean {
-  if (command.type === 'move-host') return hasNoRealAddress(host);
-  const patch = command.type === 'update-element' ? command.patch : {};
-  return host.vlan !== undefined && 'addresses' in patch && !('vlan' in patch);
 }
 
 /**
@@ -61,17 +55,32 @@ export function applyHostEdits(
     const needsWholeDesign =
       hosts.length + components.length < ids.length ||
       ids.some((id) => controlPlane.has(id)) ||
-      hosts.some((host) => readsOtherHosts(command, host));
+      (command.type === 'move-host' && hosts.some((host) => hasMovableSuggestions(whole, host)));
     if (needsWholeDesign) {
       edits = noEditsOf(edit(mergedDesign(edits), command));
       continue;
     }
     const unknown = ids.flatMap((id) => factsOf.get(id) ?? []);
-    const excerpt = { ...last, hosts, components, checks: { ...last.checks, unknown } };
+    // Whether a host keeps its VLAN at a new address depends on the other subnets of that VLAN.
+    const samples = hosts.flatMap(({ vlan }) =>
+      vlan === undefined
+        ? []
+        : [...(edits.vlans ??= new VlanSubnets(mergedDesign(edits))).samplesOf(vlan).values()],
+    );
+    const excerpt = {
+      ...last,
+      hosts: [...new Set([...hosts, ...samples])],
+      components,
+      checks: { ...last.checks, unknown },
+    };
     const result = edit(excerpt, command);
     if (result === excerpt) continue;
     edits.last = result;
-    for (const host of result.hosts) edits.hosts.set(host.id, host);
+    for (const [at, host] of hosts.entries()) {
+      const edited = result.hosts[at]!;
+      edits.hosts.set(host.id, edited);
+      edits.vlans?.replace(host, edited);
+    }
     for (const component of result.components) edits.components.set(component.id, component);
     for (const fact of unknown)
       if (!result.checks.unknown?.includes(fact)) edits.answered.add(fact);
@@ -88,6 +97,8 @@ interface Edits {
   readonly components: Map<string, Component>;
   /** The entries that have left `checks.unknown`. */
   readonly answered: Set<unknown>;
+  /** Missing until a command names a host with a VLAN. */
+  vlans?: VlanSubnets;
 }
 
 function noEditsOf(whole: Topology): Edits {
