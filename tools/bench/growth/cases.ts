@@ -55,7 +55,9 @@ function editCase(name: string): GrowthCase {
 
 const casesByCommand: Readonly<Record<CommandName, readonly GrowthCase[]>> = {
   check: [caseOf('view', 'check', design)],
-  new: listColumns.map((column) => caseOf('list', 'new', '--hosts', `${column}.csv`, ...output)),
+  new: [...listColumns, 'no-addresses'].map((name) =>
+    caseOf('list', 'new', '--hosts', `${name}.csv`, ...output),
+  ),
   edit: [
     caseOf('list', 'edit', design, '--list', 'offers'),
     caseOf('edit', 'edit', design, '--set', 'cluster.clusterName=other', ...output),

@@ -45,6 +45,7 @@ function designText(size: number, variant: Variant = {}): string {
       name: `nl-prd-${name}`,
       addresses: hasAddresses || at < 5 ? [addressOf(at)] : [],
       interface: 'eth0',
+      vlan: 120,
       failureDomain: `r${at % racks}`,
       ...(at % 10 === 9 && { services: ['Ingress'] }),
     })),
@@ -88,11 +89,11 @@ function designText(size: number, variant: Variant = {}): string {
 }
 
 /** A host list with ten hosts for each value of `column`. */
-function listText(size: number, column: string): string {
+function listText(size: number, column: string, hasAddresses = true): string {
   const rows = Array.from({ length: size - 1 }, (_, at) => {
     const group = at < 3 ? at : Math.floor(at / 10);
     const [prefix, role] = at < 3 ? ['cp', 'master+etcd'] : ['wk', 'worker'];
-    return `nl-prd-${prefix}${at + 1},${role},${addressOf(at)},site-${(group % 3) + 1},unit-${group}\n`;
+    return `nl-prd-${prefix}${at + 1},${role},${hasAddresses ? addressOf(at) : ''},site-${(group % 3) + 1},unit-${group}\n`;
   });
   return `Name,Role,IP,Zone,${column}\n${rows.join('')}`;
 }
@@ -107,6 +108,7 @@ export function inputFiles(size: number): Record<string, string> {
     'upgrade.yaml': designText(size, { version: '1.37.4' }),
     'blank.yaml': designText(size, { hasAddresses: false }),
     'flawed.yaml': designText(size, { isFlawed: true }),
+    'no-addresses.csv': listText(size, 'Power', false),
     ...Object.fromEntries(listColumns.map((column) => [`${column}.csv`, listText(size, column)])),
   };
 }
