@@ -1,4 +1,4 @@
-import { readdir, stat } from 'node:fs/promises';
+import { readdir, readFile, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { isConfig, type GivenConfig } from '../../import/configs/read-configs.ts';
 import {
@@ -72,9 +72,7 @@ export async function readConfigFiles(
       const { size } = await stat(file);
       if (size > mostConfigBytes) large.push(file);
       if (size === 0) empty.push(file);
-      const bytesOf = () => readBytes(file, environment).catch(() => undefined);
-      const configs = await configTextsOrEmpty(file, size, bytesOf);
-      for (const each of configs) {
+      for (const each of await configsOfFile(file, size)) {
         (kind === undefined || each.isNotUtf8 || isConfig(each, kind) ? found : others).push({
           ...each,
           isInFolder: true,
@@ -107,6 +105,9 @@ export async function readConfigFiles(
   }
   return filled;
 }
+
+const configsOfFile = (file: string, size: number): Promise<readonly GivenConfig[]> =>
+  configTextsOrEmpty(file, size, () => readFile(file).catch(() => undefined));
 
 /** The `.env` files in `folders`, including hidden ones, except configs such as `etcd.env`. */
 async function unusedEnvFiles(
@@ -160,7 +161,9 @@ async function filesIn(folder: string): Promise<string[]> {
 export async function isFolderOfConfigs(path: string): Promise<boolean> {
   if (!(await isFolder(path))) return false;
   if ((await designsBelow(path)).length === 0) return true;
-  const quiet = { print: () => {}, log: () => {}, readStandardInput: async () => new Uint8Array() };
-  const files = await readConfigFiles([path], quiet, 'en');
-  return files.some((each) => isConfig(each) || looksLikePlaybook(each));
+  for (const file of await filesIn(path)) {
+    const configs = await configsOfFile(file, (await stat(file)).size);
+    if (configs.some((each) => isConfig(each) || looksLikePlaybook(each))) return true;
+  }
+  return false;
 }

@@ -1,4 +1,5 @@
 import { message, type Localized } from '../../design/model/message.ts';
+import { groupBy } from '../../design/model/utils/group-by.ts';
 import type { ConfigNote, GivenConfig } from './facts.ts';
 import { findConfigsInText } from './pieces.ts';
 import { hostListReader } from './distributions/host-lists.ts';
@@ -32,9 +33,14 @@ export function withoutAuxiliaryFiles(all: readonly GivenConfig[]): {
   const list =
     beside.size === 0 ? undefined : [...used].find((each) => each.host ?? listsMasters(each));
   if (list === undefined) return { files: given, notes: [] };
-  const scripts = [...beside].filter(({ file }) => script.test(file));
+  const scripts = groupBy(
+    [...beside].filter(({ file }) => script.test(file)),
+    ({ file }) => file.split('/').at(-1) ?? file,
+  );
   for (const each of used) {
-    const named = scripts.filter(({ file }) => each.text.includes(file.split('/').at(-1) ?? file));
+    const named = [...scripts].flatMap(([name, copies]) =>
+      each.text.includes(name) ? copies : [],
+    );
     // Keeps scripts that a config or another kept script mentions, such as keepalived's health
     // check.
     if (
