@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { templateById } from '../../design/model/templates/registry.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
@@ -62,4 +63,18 @@ it('names confirmed placeholders, but not among the changes of a comparison', as
   expect((await runCli('edit kept.json --do keep-names')).out).toMatch(/Confirmed \d+ placeh/);
   await runCli('edit kept.json --remove worker-1');
   expect((await runCli('diff kept.json stacked-3-zones')).out).not.toContain('“Placeholders”');
+});
+
+it.each([
+  ['', ''],
+  ['Rented. '.repeat(12), '…ted. Rented. '],
+])('prints a changed note once as it was and once as it is (%#)', async (start, shown) => {
+  const design = templateById('stacked-3-zones')!.build();
+  const notes = [{ id: 'note-1', on: 'zone-a', text: `${start}VIP 10.0.0.10` }];
+  writeFileSync('noted.json', JSON.stringify({ ...design, notes }));
+  expect(
+    await editWith('noted.json', { do: ['network from=10.0.0.0/24 to=10.9.0.0/24'] }),
+  ).toContain(
+    `  Changed a note on zone-a from “${shown}VIP 10.0.0.10” to “${shown}VIP 10.9.0.10”\n`,
+  );
 });

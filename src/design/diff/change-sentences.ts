@@ -14,6 +14,7 @@ const texts = localizedTexts({
   changed: { en: 'Changed {what}', as: 'change' },
   moved: 'Moved {what} from {before} to {after}',
   renamed: 'Renamed {before} to {after}',
+  reworded: 'Changed a note on {owner} from “{before}” to “{after}”',
   set: 'Set {what} to {after}',
   reset: 'Set {what} to {after} (was {before})',
   cleared: 'Cleared {what} (was {before})',
@@ -50,9 +51,14 @@ export function changeSentences(
     if (change.of === 'note') {
       const { title } = describer.describeNote(change.note);
       const values = describer.noteValueChanges(change.note);
-      return values.length === 0
-        ? wholeSentence(change.note.change, title)
-        : values.map((value) => valueSentence(value, title));
+      const note = change.note.after;
+      if (note === null || values.length === 0) return wholeSentence(change.note.change, title);
+      const owner = describer.noteOwner(note, 'after');
+      return values.map((value) =>
+        value.field === null
+          ? valueSentence(value, title)
+          : message(texts.reworded, { owner, before: value.before, after: value.after }),
+      );
     }
     const [first, ...others] = change.parts as [ElementChange, ...ElementChange[]];
     const { title } = describer.describeElement(first);

@@ -29,6 +29,7 @@ import {
 import { maskSecrets } from '../model/secrets/secrets.ts';
 import {
   type Cluster,
+  type DesignNote,
   type ElementCollection,
   type Topology,
   type TopologyElement,
@@ -47,6 +48,7 @@ import type {
 } from './diff-topologies.ts';
 import {
   asDefaultValue,
+  clipAroundDifference,
   clipValue,
   describeChangedValue,
   maskedChange,
@@ -246,17 +248,20 @@ export class DiffDescriber {
     };
   }
 
+  /** What a note is attached to: an element, or the design. */
+  noteOwner({ on }: DesignNote, side: 'before' | 'after'): MessageValue {
+    if (on === undefined) return texts.design;
+    return nameWithRole(side === 'before' ? this.#before : this.#after, on);
+  }
+
   /** The changed owner and text of a note. */
   noteValueChanges({ before, after }: NoteChange): readonly ValueChange[] {
     if (before === null || after === null) return [];
-    const [from, to] = [
-      before.on === undefined ? texts.design : nameWithRole(this.#before, before.on),
-      after.on === undefined ? texts.design : nameWithRole(this.#after, after.on),
-    ];
-    const [was, is] = [
-      clipValue(plainText(maskSecrets(before.text))),
-      clipValue(plainText(maskSecrets(after.text))),
-    ];
+    const [from, to] = [this.noteOwner(before, 'before'), this.noteOwner(after, 'after')];
+    const [was, is] = clipAroundDifference(
+      plainText(maskSecrets(before.text)),
+      plainText(maskSecrets(after.text)),
+    );
     return [
       ...(before.on === after.on ? [] : [{ field: null, before: from, after: to }]),
       ...(before.text === after.text
