@@ -136,6 +136,6 @@ it('names the assumptions that the verdict only counts', async () => {
   ];
   writeFileSync('a.csv', `name,ip,role,zone\n${rows.join('\n')}\n`);
   expect((await runCli('check a.csv')).out).toMatch(
-    /and 2 other assumptions hold\.\n {2}The other assumptions: [^;\n]+; [^;\n]+\.\n/,
+    /and 2 other assumptions hold\.\n {2}The other assumptions: [^;\n]+; [^;\n]+\.\n {2}If these assumptions are wrong: Fails if lb0 /,
   );
 });

@@ -32,6 +32,7 @@ const texts = localizedTexts({
   unless: 'unless {condition}',
   more: '{one}, and {count} other assumptions hold',
   otherwise: 'Otherwise: {verdict}',
+  ifWrong: 'If these assumptions are wrong: {verdict}',
   ifSo: 'If so: {verdict}',
   ifAll: 'If {condition}: {verdict}',
   unknown: 'Failure tolerance depends on components that Quorate could not find',
@@ -180,7 +181,9 @@ function survivingVerdict(cases: Cases, headline: Headline): Said {
     likelyFacts.length > 0 && !guesses.some(isHostListCellFact)
       ? cases.headlineAssuming([]).short
       : undefined;
-  const otherwise = verdict && message(texts.otherwise, { verdict });
+  // After “and 2 other assumptions hold”, it is not clear what “Otherwise” refers to.
+  const isCounted = conditionClausesOf(cases.index, likelyFacts, guesses).length > mostConditions;
+  const otherwise = verdict && message(isCounted ? texts.ifWrong : texts.otherwise, { verdict });
   return {
     ...sound,
     state: 'depends',
