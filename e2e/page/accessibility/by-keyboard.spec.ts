@@ -163,3 +163,14 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     expect(await page.locator('body').getAttribute('data-pointed')).toBeNull();
   });
 });
+
+test('the first Enter on a card moves the focus into the inspector, which is still loading', async ({
+  unopened: designer,
+}) => {
+  const { page, canvas, inspector } = designer;
+  await designer.startFrom('stacked-3-zones');
+  await canvas.shape('host', 'lb-1').press('Enter');
+  await inspector.root.waitFor();
+  await page.keyboard.press('Tab');
+  await expect(inspector.root.locator(':focus')).toHaveCount(1);
+});
