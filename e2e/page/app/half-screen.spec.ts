@@ -1,4 +1,6 @@
+import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expect, test } from '../../support/fixtures.ts';
+import { namedBy } from '../../support/labels.ts';
 
 const halfScreen = { width: 830, height: 800 };
 
@@ -28,4 +30,16 @@ test('the templates of the start page end above the next heading', async ({ desi
     .getByRole('heading', { name: /Import an existing cluster/ })
     .boundingBox())!;
   expect(heading.y).toBeGreaterThan(tile.y + tile.height);
+});
+
+test('in a low window, the wheel scrolls the start page over blank space', async ({ designer }) => {
+  const { page } = designer;
+  await page.setViewportSize({ width: 900, height: 500 });
+  await designer.canvas.root.getByTestId(testIds.template('stacked-3-zones')).waitFor();
+  const goal = page.getByRole('button', namedBy('canvas:empty.goals.both'));
+  await expect(goal).not.toBeInViewport({ ratio: 1 });
+  // The margin to the right of the templates.
+  await page.mouse.move(892, 250);
+  await page.mouse.wheel(0, 600);
+  await expect(goal).toBeInViewport({ ratio: 1 });
 });
