@@ -25,7 +25,7 @@ test('the templates of the start page end above the next heading', async ({ desi
   const { page } = designer;
   await page.setViewportSize(halfScreen);
   await designer.reload();
-  const tile = (await page.getByRole('button', { name: /External etcd/ }).boundingBox())!;
+  const tile = (await page.getByRole('button', { name: /with external etcd/ }).boundingBox())!;
   const heading = (await page
     .getByRole('heading', { name: /Import an existing cluster/ })
     .boundingBox())!;

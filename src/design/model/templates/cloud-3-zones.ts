@@ -3,7 +3,7 @@ import type { Template } from './template.ts';
 
 export const cloudThreeZones: Template = {
   id: 'cloud-3-zones',
-  title: { en: 'Cloud load balancer, three zones' },
+  title: { en: 'Three masters in three zones on AWS' },
   description: {
     en: 'An AWS Network Load Balancer in front of one stacked master in each zone.',
   },

@@ -17,7 +17,7 @@ const spread = [
 
 export const externalFive: Template = {
   id: 'external-5-5-3-zones',
-  title: { en: 'External etcd, three zones' },
+  title: { en: 'Five masters with external etcd in three zones' },
   description: {
     en: 'Five masters and five separate etcd hosts in three zones, so that each layer scales independently in a large cluster.',
   },

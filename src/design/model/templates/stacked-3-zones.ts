@@ -3,7 +3,7 @@ import type { Template } from './template.ts';
 
 export const stackedThreeZones: Template = {
   id: 'stacked-3-zones',
-  title: { en: 'Stacked, three zones' },
+  title: { en: 'Three masters in three zones' },
   description: {
     en: 'Each zone has one worker and one master with stacked etcd. Load balancers in two zones share a VIP.',
   },

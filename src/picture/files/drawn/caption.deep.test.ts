@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
+import { inLanguage } from '../../../design/model/message.ts';
 import { templateById } from '../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { captionOf } from './caption.ts';
 import { markPlaceholders } from '../../../testing/designs/placeholders.ts';
+import { requiredLanguageCases } from '../../../testing/texts/may-lack-chinese.ts';
 
 const template = (id: string): Topology => templateById(id)!.build();
 const caption = (design: Topology) => captionOf(indexTopology(design), { language: 'en' });
@@ -17,6 +19,21 @@ it.each([
 ])('gives the template %s a title for people', (id, heading) => {
   expect(caption(template(id)).heading).toBe(heading);
 });
+
+it.each(requiredLanguageCases('en', 'zh'))(
+  'opens a template of the start page under its title (%s)',
+  (language) => {
+    const titlesOf = (id: string): [onTile: string, opened: string] => [
+      inLanguage(templateById(id)!.title, language),
+      captionOf(indexTopology(template(id)), { language }).heading,
+    ];
+    for (const [onTile, opened] of ['stacked-3-zones', 'external-5-5-3-zones'].map(titlesOf))
+      expect(onTile).toBe(opened);
+    // This tile adds the cloud, to differ from the first one.
+    const [onTile, opened] = titlesOf('cloud-3-zones');
+    expect(onTile).toContain(opened);
+  },
+);
 
 it('keeps a name of the user, and describes a changed template as it is now', () => {
   expect(caption(topology('Payments').stacked(3).build()).heading).toBe('Payments');
