@@ -50,6 +50,21 @@ describe('KIND:NAME', () => {
   });
 });
 
+it('a master comes before the etcd member that has its name and host', () => {
+  const stacked = indexTopology(
+    topology()
+      .stacked(3)
+      .with(({ components }) => {
+        for (const each of components) if (each.host === 'host-m1') each.name = 'cp-1';
+        components.find(({ id }) => id === 'e2')!.name = 'master-3';
+      })
+      .build(),
+  );
+  expect(resolveElement(stacked, 'component:cp-1')).toBe('m1');
+  expect(resolveElement(stacked, 'etcd:cp-1')).toBe('e1');
+  expect(() => resolveElement(stacked, 'component:master-3')).toThrow('Use an ID');
+});
+
 it('scenarios are found by name or id', () => {
   expect(resolveScenario(index, 'first').id).toBe('s1');
   expect(resolveScenario(index, 's1').id).toBe('s1');
