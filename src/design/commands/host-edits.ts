@@ -6,7 +6,6 @@
 import type { Component, Host, Topology } from '../model/topology.ts';
 import { groupBy } from '../model/utils/group-by.ts';
 import { memoizeWeak } from '../model/utils/memoize.ts';
-import { VlanSubnets } from './after-edit/vlan-subnets.ts';
 import type { Command } from './command.ts';
 import type { Edit } from './definition.ts';
 import { hasMovableSuggestions } from './moving/suggestions-after-move.ts';
@@ -61,26 +60,11 @@ export function applyHostEdits(
       continue;
     }
     const unknown = ids.flatMap((id) => factsOf.get(id) ?? []);
-    // Whether a host keeps its VLAN at a new address depends on the other subnets of that VLAN.
-    const samples = hosts.flatMap(({ vlan }) =>
-      vlan === undefined
-        ? []
-        : [...(edits.vlans ??= new VlanSubnets(mergedDesign(edits))).samplesOf(vlan).values()],
-    );
-    const excerpt = {
-      ...last,
-      hosts: [...new Set([...hosts, ...samples])],
-      components,
-      checks: { ...last.checks, unknown },
-    };
+    const excerpt = { ...last, hosts, components, checks: { ...last.checks, unknown } };
     const result = edit(excerpt, command);
     if (result === excerpt) continue;
     edits.last = result;
-    for (const [at, host] of hosts.entries()) {
-      const edited = result.hosts[at]!;
-      edits.hosts.set(host.id, edited);
-      edits.vlans?.replace(host, edited);
-    }
+    for (const host of result.hosts) edits.hosts.set(host.id, host);
     for (const component of result.components) edits.components.set(component.id, component);
     for (const fact of unknown)
       if (!result.checks.unknown?.includes(fact)) edits.answered.add(fact);
@@ -97,8 +81,6 @@ interface Edits {
   readonly components: Map<string, Component>;
   /** The entries that have left `checks.unknown`. */
   readonly answered: Set<unknown>;
-  /** Missing until a command names a host with a VLAN. */
-  vlans?: VlanSubnets;
 }
 
 function noEditsOf(whole: Topology): Edits {

@@ -148,6 +148,17 @@ it('names each setting that stays in the old network once', () => {
   expect(describeSettingsLeftBehind(design, '10.0.0.0/24', '10.0.0.0/22')).toBeUndefined();
 });
 
+it('says which VLAN the hosts keep in another network', () => {
+  const builder = cluster().with(({ hosts }) => hosts.forEach((host) => (host.vlan = 310)));
+  const design = moved(builder, '10.7.0.0/24');
+  expect(
+    renderMessage(describeSettingsLeftBehind(design, '10.0.0.0/24', '10.7.0.0/24')!, 'en'),
+  ).toBe(
+    'The hosts in 10.7.0.0/24 still have VLAN 310. If this network uses another VLAN, change it on these hosts.',
+  );
+  expect(describeSettingsLeftBehind(design, '10.7.0.0/24', '10.7.0.0/22')).toBeUndefined();
+});
+
 it('takes the neighbours along if their zones share a layer-2 network', () => {
   const design = inThreeNetworks(3).build();
   for (const zone of design.failureDomains) zone.segment = 'net-1';
