@@ -34,3 +34,11 @@ it('names a file of a folder that has another encoding, and calls the import inc
     checks: { leftOut: [{ kind: 'encoding', place: 'haproxy.cfg' }] },
   });
 });
+
+it('points to the design of an export whose configs it imports', async () => {
+  await runCli('new --template stacked -o plain.json');
+  await runCli('export plain.json -o exported');
+  const hint = /To get the whole design, import exported[/\\]topology\.json instead/;
+  expect((await runCli('import exported -o all.json')).err).toMatch(hint);
+  expect((await runCli('import exported/hosts -o hosts.json')).err).not.toContain('whole design');
+});
