@@ -64,3 +64,19 @@ it.each([
   expect(endpoints).toMatchObject([{ address: '10.0.0.100' }]);
   expect(components.filter(({ kind }) => kind === 'control-plane')).toHaveLength(3);
 });
+
+it('shows progress for a large folder, and opens nothing if it is cancelled', async () => {
+  const session = createSessionStore();
+  const openDesign = vi.fn<Workspace['openDesign']>();
+  const workspace = { session, openDesign } as unknown as Workspace;
+  const design = JSON.stringify(topology().stacked(3).build());
+  const notes = Array.from({ length: 60 }, (_, at) => new File(['Hello'], `out/${at}.txt`));
+  const files = [new File([design], 'out/topology.json'), ...notes];
+  const cancelled = openFiles(workspace, files);
+  session.getState().task!.stop();
+  await cancelled;
+  expect(openDesign).not.toHaveBeenCalled();
+  await openFiles(workspace, files);
+  expect(openDesign).toHaveBeenCalledOnce();
+  expect(session.getState().task).toBeNull();
+});

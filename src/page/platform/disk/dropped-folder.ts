@@ -5,18 +5,18 @@ import { isSkippedInFolder, mostFolderFiles } from '../../../import/open/folder-
  * file more than the limit, so that the caller can refuse the folder.
  */
 export async function filesInFolder(folder: FileSystemDirectoryEntry): Promise<readonly File[]> {
-  const files: File[] = [];
+  const files: Promise<File>[] = [];
   const open = [folder];
   // The loop also visits the folders that are added while it runs.
   for (const each of open) {
     for (const entry of await entriesOf(each)) {
       if (isSkippedInFolder(entry.name)) continue;
       if (entry.isDirectory) open.push(entry as FileSystemDirectoryEntry);
-      else files.push(await fileOf(entry as FileSystemFileEntry));
-      if (files.length > mostFolderFiles) return files;
+      else files.push(fileOf(entry as FileSystemFileEntry));
+      if (files.length > mostFolderFiles) return Promise.all(files);
     }
   }
-  return files;
+  return Promise.all(files);
 }
 
 /**
