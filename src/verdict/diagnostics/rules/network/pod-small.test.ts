@@ -51,7 +51,7 @@ ruleTester(rule, {
     {
       name: 'more planned nodes than any suggestion supports',
       topology: withSettings({ plannedNodes: 1000 }),
-      diagnostics: [{ messageId: 'tooSmall', data: { parts: 256, nodes: 1000 } }],
+      diagnostics: [{ messageId: 'tooSmall', data: { parts: 256, nodes: 1000, needed: 14 } }],
       fix: 'none',
     },
     {

@@ -11,7 +11,7 @@ export const rule = ruleOnDesign({
   title: 'Pod network too small for the nodes',
   says: {
     tooSmall:
-      'Pod network {cidr} has room for only {parts} {parts|node|nodes} with a /{mask} each, but {nodes} {nodes|is|are} in the design or planned. The extra nodes will not be able to run pods.',
+      'Pod network {cidr} has room for only {parts} {parts|node|nodes} with a /{mask} each, but {nodes} {nodes|is|are} in the design or planned. The extra nodes will not be able to run pods. Use a /{needed} or a larger network.',
   },
   why: 'kube-controller-manager gives each node a subnet of the pod network. Once the subnets run out, new nodes do not get pod addresses and cannot run pods.',
   remedy: 'Use a larger pod network, or smaller node subnets (node-cidr-mask-size).',
@@ -24,7 +24,13 @@ export const rule = ruleOnDesign({
     return podNetworks(index)
       .filter((network) => nodeCapacityOf(network) < nodes)
       .map((network) => ({
-        data: { cidr: network.cidr, parts: nodeCapacityOf(network), mask: network.nodeMask, nodes },
+        data: {
+          cidr: network.cidr,
+          parts: nodeCapacityOf(network),
+          mask: network.nodeMask,
+          nodes,
+          needed: Math.max(0, network.nodeMask - Math.ceil(Math.log2(nodes))),
+        },
       }));
   },
   // Offer the fix only if the replacement network has room for all nodes.
