@@ -46,7 +46,7 @@ it('keeps the name, changes its target, then removes the old VIP', () => {
     withApiName('api.example', '10.0.0.101'),
   );
   expect(titles.slice(1)).toEqual([
-    'Prepare the existing hosts for the new ones',
+    'Prepare the hosts for the new endpoint',
     'Add 10.0.0.101 to the API server certificates',
     'Point the cluster’s hosts to the new endpoint',
     'Point api.example to 10.0.0.101',
