@@ -33,7 +33,9 @@ const hostFolder = /^.*?(?:\bhosts[/\\][^/\\]+[/\\]|[/\\](?=etc[/\\]))/;
  * Makes `examine` run once for a file that many hosts have with the same path and text. In an
  * export, most files are such copies.
  */
-export function onceForCopies<T>(examine: (given: GivenConfig) => T): (given: GivenConfig) => T {
+export function onceForCopies<T, Given extends GivenConfig = GivenConfig>(
+  examine: (given: Given) => T,
+): (given: Given) => T {
   const results = new Map<string, T>();
   return (given) => {
     if (given.list) return examine(given);
