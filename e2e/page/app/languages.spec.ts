@@ -51,7 +51,9 @@ test('Chinese changes all visible text, and is remembered', async ({ designer })
   await page.keyboard.press('Shift+W');
   await designer.press('show-starters');
   const { title } = stackedThreeZones;
-  await expect(starters.root.getByRole('heading', { name: inLanguage(title, 'zh') })).toBeVisible();
+  await expect(
+    starters.root.getByRole('heading', { name: inLanguage(title, 'zh'), exact: true }),
+  ).toBeVisible();
   expect((await starters.root.innerText()).match(english)?.[0]).toBeUndefined();
   await page.keyboard.press('Escape');
 
