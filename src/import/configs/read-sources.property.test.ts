@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { importFiles } from '../../testing/imports/imported.ts';
 import { importClusters } from './read-configs.ts';
 import { readSources, withoutRepeatedHostsFiles } from './read-sources.ts';
 
@@ -36,4 +37,18 @@ it('imports identical hosts files like those that differ in a blank line', async
       },
     ),
   );
+});
+
+it('marks each node whose copy of the hosts file sends it to one master', async () => {
+  const text = '127.0.0.1 localhost\n10.0.0.12 api.corp.lan\n';
+  const { topology } = await importFiles({
+    inventory:
+      '[kube_control_plane]\nm1 ip=10.0.0.11\nm2 ip=10.0.0.12\n[kube_node]\nw1 ip=10.0.0.21\nw2 ip=10.0.0.22\n',
+    'all.yml':
+      'kube_vip_enabled: true\nkube_vip_address: 10.0.0.100\napiserver_loadbalancer_domain_name: api.corp.lan\n',
+    'w1/etc/hosts': text,
+    'w2/etc/hosts': text,
+  });
+  const places = topology.hosts.flatMap(({ faults = [] }) => faults.map(({ place }) => place));
+  expect(places).toEqual(['w1/etc/hosts:2', 'w2/etc/hosts:2']);
 });
