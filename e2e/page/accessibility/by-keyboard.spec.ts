@@ -170,7 +170,7 @@ test('the first Enter on a card moves the focus into the inspector, which is sti
   const { page, canvas, inspector } = designer;
   await designer.startFrom('stacked-3-zones');
   await canvas.shape('host', 'lb-1').press('Enter');
-  await inspector.root.waitFor();
+  await inspector.root.getByRole('textbox').first().waitFor();
   await page.keyboard.press('Tab');
   await expect(inspector.root.locator(':focus')).toHaveCount(1);
 });
