@@ -56,6 +56,11 @@ localise() {
 $1
 EOF
 }
+# The script “on” starts a shell of its own, so its commands need no login shell around them.
+log_in() {
+    case ${command#'sudo -n '} in "sh -c 'unset "*) eval "exec $command" ;; esac
+    exec sh -c "$command"
+}
 find_host() { read -r host <"$HOSTS/addresses/$1" && here=$HOSTS/$host && export host || exit 255; }
 
 case $self in
@@ -65,10 +70,10 @@ case $self in
         ! has off || { echo 'No route to host' >&2; exit 255; }
         command=$(localise "$2")
         cd "$here" || exit
-        [ -n "${CALLS:-}" ] || exec sh -c "$command"
+        [ -n "${CALLS:-}" ] || log_in
         # The operator's machine loses the network during its last call, which the host still finishes.
         echo >>"$HOSTS/calls" && calls=0 && while read -r _; do calls=$((calls + 1)); done <"$HOSTS/calls"
-        [ "$calls" -ge "$CALLS" ] || exec sh -c "$command"
+        [ "$calls" -ge "$CALLS" ] || log_in
         [ "$calls" -gt "$CALLS" ] || sh -c "$command" >/dev/null
         exit 255
         ;;
