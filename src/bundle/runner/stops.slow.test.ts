@@ -20,75 +20,79 @@ import { runnerParts, runnerScriptLines } from './runner-files.ts';
  * The expected exit status and first stop message of each script, by situation (row) and option
  * (column). The first column has no option. `3 otherName` means that no guard stopped the script
  * before it asked for the cluster's name, which the test does not answer.
+ *
+ * `-` is not run, because it takes the same path as another cell. The first three columns of
+ * `setup.sh` share all guards of `sort_hosts`, and an action that lacks a guard ends as it does in
+ * the first row.
  */
 const stops = {
   setup: `
 situation             |                 | --from N        | --check 0       | --check N       | --undo N         | --reset         | --adopt
 healthy cluster       | 0               | 0               | 0               | 0               | 3 otherName      | 3 otherName     | 3 otherName
-bare hosts            | 0               | 1 noCluster     | 0               | 1               | 1 nothingMarked  | 0               | 1 nothingToAdopt
+bare hosts            | -               | 1 noCluster     | 0               | 1               | 1 nothingMarked  | 0               | 1 nothingToAdopt
 unknown option        | 2 unknownOption | 2 unknownOption | 2 unknownOption | 2 unknownOption | 2 unknownOption  | 2 unknownOption | 2 unknownOption
 design with errors    | 2 correct       | 2 correct       | 2 correct       | 2 correct       | 2 correct        | 2 correct       | 2 correct
 draft                 | 2 enter         | 2 enter         | 2 enter         | 2 enter         | 2 enter          | 2 enter         | 2 enter
 second start          | 2 running       | 2 running       | 2 running       | 2 running       | 2 running        | 2 running       | 2 running
 interrupted           | 1 interrupted   | 1 interrupted   | 1 interrupted   | 1 interrupted   | 1 interrupted    | 1 interrupted   | 1 interrupted
-kubeadm never ends    | 1 busy          | 1 busy          | 1 busy          | 0               | 1 busy           | 1 busy          | 1 busy
+kubeadm never ends    | 1 busy          | -               | -               | 0               | -                | -               | -
 silent host           | 1 correctOrFix  | 1 correctOrFix  | 1 correctOrFix  | 0               | 1 correctOrFix   | 1 correctOrFix  | 1 correctOrFix
-other host name       | 1 correctOrFix  | 1 correctOrFix  | 1 correctOrFix  | 0               | 1 correctOrFix   | 1 correctOrFix  | 1 correctOrFix
-node with a new name  | 1 cannotRename  | 1 cannotRename  | 1 cannotRename  | 0               | 1 cannotRename   | 1 cannotRename  | 1 cannotRename
-also in the design    | 1 cannotRename  | 1 cannotRename  | 1 cannotRename  | 0               | 1 cannotRename   | 1 cannotRename  | 1 cannotRename
-other copy runs       | 3 declined      | 3 declined      | 0               | 0               | 3 declined       | 3 declined      | 3 declined
-other copy has died   | 0               | 0               | 0               | 0               | 3 otherName      | 3 otherName     | 3 otherName
+other host name       | 1 correctOrFix  | -               | -               | -               | -                | 1 correctOrFix  | -
+node with a new name  | -               | 1 cannotRename  | -               | -               | -                | -               | 1 cannotRename
+also in the design    | -               | -               | -               | -               | 1 cannotRename   | -               | -
+other copy runs       | -               | 3 declined      | 0               | 0               | 3 declined       | 3 declined      | 3 declined
+other copy has died   | 0               | -               | -               | -               | -                | -               | -
 foreign host          | 1 foreign       | 1 foreign       | 1 foreign       | 1 foreign       | 1 foreign        | 3 otherName     | 1 foreign
-unmarked host         | 1 foreign       | 1 foreign       | 1 foreign       | 1 foreign       | 1 foreign        | 3 otherName     | 3 otherName
-two authorities       | 1 twoClusters   | 1 twoClusters   | 1 twoClusters   | 0               | 1 twoClusters    | 1 twoClusters   | 1 twoClusters
-no quorum             | 1 noQuorum      | 1 noQuorum      | 1 noQuorum      | 1               | 1 undoLastMaster | 3 otherName     | 1 noQuorum
-no master is ready    | 1 noQuorum      | 1 noQuorum      | 1 noQuorum      | 1               | 1 undoLastMaster | 3 otherName     | 1 noQuorum
-damaged node          | 1 damaged       | 1 damaged       | 1 damaged       | 0               | 3 otherName      | 3 otherName     | 1 damaged
-unreadable journal    | 1 noProgress    | 1 noProgress    | 1 noProgress    | 0               | 3 otherName      | 3 otherName     | 3 otherName
-plan under way        | 2 planUnderWay  | 2 planUnderWay  | 2 planUnderWay  | 0               | 3 otherName      | 3 otherName     | 3 otherName
-no record             | 2 noRecord      | 2 noRecord      | 2 noRecord      | 0               | 3 otherName      | 3 otherName     | 3 otherName
-other version         | 2 otherVersion  | 2 otherVersion  | 2 otherVersion  | 0               | 3 otherName      | 3 otherName     | 2 otherVersion
-mixed versions        | 2 mixedVersions | 2 mixedVersions | 2 mixedVersions | 0               | 3 otherName      | 3 otherName     | 2 mixedVersions
-unknown version       | 1 noVersion     | 1 noVersion     | 1 noVersion     | 0               | 3 otherName      | 3 otherName     | 1 noVersion
-other endpoint        | 2 otherEndpoint | 2 otherEndpoint | 2 otherEndpoint | 0               | 3 otherName      | 3 otherName     | 2 otherEndpoint
-design lacks a host   | 2 needsPlan     | 2 needsPlan     | 2 needsPlan     | 0               | 2 needsPlan      | 2 resetOther    | 3 otherName
-lost node is back     | 1 returned      | 1 returned      | 1 returned      | 0               | 3 otherName      | 3 otherName     | 3 otherName
-sick master, new node | 1 sickMaster    | 1 sickMaster    | 0               | 1               | 1 sickMaster     | 3 otherName     | 2 adoptIncomplete
-failed init           | 1 failedInit    | 1 failedInit    | 1 failedInit    | 1               | 3 otherName      | 3 otherName     | 1 failedInit
-cluster appears       | 1 appeared      | 1 appeared      | 0               | 1               | 1 nothingMarked  | 0               | 1 nothingToAdopt
-step fails            | 1 goOn          | 1 goOn          | 0               | 1               | 1 goOn           | 0               | 1 goOn
-etcd in use           | 0               | 0               | 0               | 0               | 1 undoInUse      | 3 otherName     | 3 otherName
-etcd lost its data    | 1 lostMember    | 1 lostMember    | 1 lostMember    | 0               | 3 otherName      | 3 otherName     | 2 adoptIncomplete
-empty etcd differs    | 2 etcdDiffers   | 2 etcdDiffers   | 2 etcdDiffers   | 1               | 3 otherName      | 3 otherName     | 3 otherName`,
+unmarked host         | 1 foreign       | -               | -               | -               | -                | 3 otherName     | 3 otherName
+two authorities       | -               | 1 twoClusters   | -               | 0               | 1 twoClusters    | 1 twoClusters   | 1 twoClusters
+no quorum             | 1 noQuorum      | -               | -               | 1               | 1 undoLastMaster | 3 otherName     | 1 noQuorum
+no master is ready    | -               | -               | 1 noQuorum      | -               | 1 undoLastMaster | -               | -
+damaged node          | -               | 1 damaged       | -               | -               | -                | 3 otherName     | 1 damaged
+unreadable journal    | 1 noProgress    | -               | -               | -               | -                | -               | -
+plan under way        | 2 planUnderWay  | 2 planUnderWay  | -               | -               | 3 otherName      | 3 otherName     | 3 otherName
+no record             | -               | 2 noRecord      | -               | -               | -                | -               | 3 otherName
+other version         | 2 otherVersion  | 2 otherVersion  | 2 otherVersion  | -               | 3 otherName      | 3 otherName     | 2 otherVersion
+mixed versions        | -               | 2 mixedVersions | -               | -               | -                | -               | -
+unknown version       | 1 noVersion     | -               | -               | -               | -                | -               | -
+other endpoint        | 2 otherEndpoint | -               | -               | -               | -                | -               | 2 otherEndpoint
+design lacks a host   | -               | 2 needsPlan     | -               | -               | 2 needsPlan      | 2 resetOther    | 3 otherName
+lost node is back     | -               | 1 returned      | -               | -               | -                | -               | -
+sick master, new node | 1 sickMaster    | -               | 0               | -               | 1 sickMaster     | -               | 2 adoptIncomplete
+failed init           | 1 failedInit    | -               | -               | -               | 3 otherName      | 3 otherName     | 1 failedInit
+cluster appears       | 1 appeared      | -               | -               | -               | -                | -               | -
+step fails            | 1 goOn          | -               | -               | 1               | 1 goOn           | -               | 1 goOn
+etcd in use           | 0               | -               | -               | -               | 1 undoInUse      | -               | -
+etcd lost its data    | -               | 1 lostMember    | -               | -               | -                | -               | 2 adoptIncomplete
+empty etcd differs    | 2 etcdDiffers   | -               | -               | -               | -                | 3 otherName     | -`,
   change: `
-situation           |                 | --from 2        | --check 2     | --undo 2
-new plan            | 0               | 0               | 1             | 2 undoOrder
-after step 2        | 0               | 0               | 0             | 3 otherName
-unknown option      | 2 unknownOption | 2 unknownOption | 2 standsAlone | 2 standsAlone
-plan with errors    | 2 correct       | 2 correct       | 2 correct     | 2 correct
-interrupted         | 1 interrupted   | 1 interrupted   | 1 interrupted | 1 interrupted
-silent masters      | 1 noProgress    | 1 noProgress    | 1             | 1 noProgress
-read-only masters   | 1 notNoted      | 1 notNoted      | 1             | 2 undoOrder
-other start         | 3 otherName     | 3 otherName     | 1             | 2 undoOrder
-lost host runs      | 1 stillRuns     | 1 stillRuns     | 1             | 2 undoOrder
-new host is in use  | 3 otherName     | 3 otherName     | 1             | 2 undoOrder
-silent host         | 1 correctOrFix  | 1 correctOrFix  | 0             | 1 correctOrFix
-other host name     | 1 correctOrFix  | 1 correctOrFix  | 1 correctOrFix | 1 correctOrFix
-other version       | 2 otherVersion  | 2 otherVersion  | 0             | 3 otherName
-setup.sh followed   | 2 overtaken     | 3 otherName     | 0             | 2 overtaken
-other plan followed | 2 overtaken     | 0               | 0             | 2 overtaken
-other plan stopped  | 3 otherName     | 3 otherName     | 1             | 2 undoOrder
-half-written folder | 2 halfWritten   | 2 halfWritten   | 2 halfWritten | 2 halfWritten
-step asks           | 3 declined      | 3 declined      | 1             | 2 undoOrder
-task for a person   | 3               | 3               | 1             | 2 undoOrder
-first look fails    | 1 goOn          | 0               | 1             | 2 undoOrder
-edit is lost        | 1 goOn          | 0               | 1             | 2 undoOrder
-encryption is lost  | 1 keepEncryption | 0              | 1             | 2 undoOrder
-step fails          | 1 goOn          | 1 goOn          | 1             | 2 undoOrder
-upgrade fails       | 1 goOn          | 1 goOn          | 1             | 2 undoOrder
-change is gone      | 1 noLonger      | 0               | 1             | 3 otherName
-no rollback         | 0               | 0               | 0             | 3 undoByHand
-useless rollback    | 0               | 0               | 0             | 3 stillPasses`,
+situation           |                  | --from 2        | --check 2      | --undo 2
+new plan            | 0                | 0               | 1              | 2 undoOrder
+after step 2        | 0                | 0               | 0              | 3 otherName
+unknown option      | 2 unknownOption  | 2 unknownOption | 2 standsAlone  | 2 standsAlone
+plan with errors    | 2 correct        | 2 correct       | 2 correct      | 2 correct
+interrupted         | 1 interrupted    | 1 interrupted   | 1 interrupted  | 1 interrupted
+silent masters      | 1 noProgress     | 1 noProgress    | -              | 1 noProgress
+read-only masters   | 1 notNoted       | -               | -              | -
+other start         | 3 otherName      | 3 otherName     | -              | -
+lost host runs      | 1 stillRuns      | 1 stillRuns     | -              | -
+new host is in use  | 3 otherName      | 3 otherName     | -              | -
+silent host         | 1 correctOrFix   | 1 correctOrFix  | 0              | 1 correctOrFix
+other host name     | 1 correctOrFix   | 1 correctOrFix  | 1 correctOrFix | 1 correctOrFix
+other version       | 2 otherVersion   | 2 otherVersion  | -              | 3 otherName
+setup.sh followed   | 2 overtaken      | 3 otherName     | -              | 2 overtaken
+other plan followed | 2 overtaken      | 0               | -              | 2 overtaken
+other plan stopped  | 3 otherName      | 3 otherName     | -              | -
+half-written folder | 2 halfWritten    | 2 halfWritten   | 2 halfWritten  | 2 halfWritten
+step asks           | -                | 3 declined      | -              | -
+task for a person   | 3                | -               | -              | -
+first look fails    | 1 goOn           | 0               | -              | -
+edit is lost        | 1 goOn           | -               | -              | -
+encryption is lost  | 1 keepEncryption | -               | -              | -
+step fails          | 1 goOn           | -               | -              | -
+upgrade fails       | 1 goOn           | -               | -              | -
+change is gone      | 1 noLonger       | 0               | -              | 3 otherName
+no rollback         | -                | -               | -              | 3 undoByHand
+useless rollback    | -                | -               | -              | 3 stillPasses`,
 };
 
 const allStops: string[] = [];
@@ -175,7 +179,11 @@ describe.each([
   });
 
   it.for(rows)('%s', ([name = '', ...ends]) => {
-    expect(scriptOutcomesOf(kind, situations[name] ?? {}, modes)).toEqual(ends);
+    const tried = modes.filter((_, at) => ends[at] !== '-');
+    expect(tried).not.toEqual([]);
+    expect(scriptOutcomesOf(kind, situations[name] ?? {}, tried)).toEqual(
+      ends.filter((end) => end !== '-'),
+    );
   });
 });
 
