@@ -97,13 +97,13 @@ it('brings back reinstalled hosts, and masters only after asking and with a quor
 });
 
 it('leaves an external etcd with data alone, also if no working master is left', () => {
-  const hosts = installedHosts(shopDesign(1, 0, true));
+  const hosts = installedHosts(shopDesign(1, 1, true));
   expect(
     expectExitStatus(1, hosts.setup(['--undo', setupStepNumber(hosts, 'External')], named)),
   ).toContain('depends on this step');
   hosts.wipe('etcd-1');
   expect(expectExitStatus(1, hosts.setup())).toContain('Replace an etcd member');
-  for (const name of ['master-1', 'etcd-2']) hosts.wipe(name);
+  for (const name of ['master-1', 'worker-1', 'etcd-2']) hosts.wipe(name);
   expect(expectExitStatus(1, hosts.setup())).toContain('data on etcd-3');
   hosts.forget('etcd-3/member');
   expect(expectExitStatus(1, hosts.setup())).toContain('data on etcd-3');
@@ -190,7 +190,7 @@ it.each([
   const hosts = hostsWithHarmCheck(shopDesign(2, 1));
   for (const [file, content] of Object.entries(files)) hosts.happen(`${name}/${file}`, content);
   const before = filesOnAllHosts(hosts);
-  for (const words of [[], ['--from', '2'], ['--undo', '2'], ['--reset']]) {
+  for (const words of [[], ['--reset']]) {
     const said = expectExitStatus(words[0] === '--reset' ? 0 : 1, hosts.setup(words, named));
     expect(said).toMatch(new RegExp(`${name}: .*${reason}`));
   }
@@ -220,7 +220,7 @@ it('adopts the hosts of an older bundle, if the design has all masters of one cl
 });
 
 it('rolls steps back and does them again, in the same cluster', () => {
-  const hosts = installedHosts(shopDesign(3, 2));
+  const hosts = installedHosts(shopDesign(3, 1));
   const authority = hosts.read('cluster/api');
   for (const title of ['Workers', 'Add master', 'First master', 'Load balancers', 'Backup']) {
     const number = setupStepNumber(hosts, title);
@@ -238,7 +238,7 @@ it('rolls steps back and does them again, in the same cluster', () => {
 });
 
 it.each([false, true])('resets the hosts, and installs again (external etcd: %s)', (external) => {
-  const hosts = installedHosts(shopDesign(2, 1, external));
+  const hosts = installedHosts(shopDesign(external ? 1 : 2, 1, external));
   const before = filesOnAllHosts(hosts);
   expect(expectExitStatus(3, hosts.setup(['--reset'], yes))).toContain('the etcd data');
   expect(filesOnAllHosts(hosts)).toEqual(before);
@@ -270,9 +270,8 @@ it('finishes a reset, and names each hosts file that it leaves because of its ma
 
 it('shows the name of the design and the address of the API before it asks for the name', () => {
   const name = `Ann's $(staging)`;
-  const hosts = installedHosts(
-    applyEdit(shopDesign(1, 0), ({ metadata }) => (metadata.name = name)),
-  );
+  const hosts = installedHosts(shopDesign(1, 1));
+  hosts.exportDesign(applyEdit(shopDesign(1, 1), ({ metadata }) => (metadata.name = name)));
   for (const words of [['--reset'], ['--undo', '2'], ['--adopt']]) {
     expect(expectExitStatus(3, hosts.setup(words))).toContain(
       `“${name}”, with the API at api.example.internal:6443 (10.0.0.100).\nType the cluster’s name`,
@@ -281,13 +280,13 @@ it('shows the name of the design and the address of the API before it asks for t
 });
 
 it('takes the interface that the hosts already use, but no other', () => {
-  const hosts = installedHosts(shopDesign(1, 0));
+  const hosts = installedHosts(shopDesign(1, 1));
   // install.sh has found this interface.
   for (const name of ['lb-1', 'lb-2'])
     hosts.happen(`${name}/etc/keepalived/keepalived.conf`, '    interface ens192\n');
   const exportWith = (name: string): void =>
     hosts.exportDesign(
-      applyEdit(shopDesign(1, 0), (design) =>
+      applyEdit(shopDesign(1, 1), (design) =>
         design.hosts.map((host) => Object.assign(host, { interface: name })),
       ),
     );

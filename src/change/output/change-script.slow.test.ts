@@ -91,9 +91,9 @@ it('lists the lost edits of all dry runs, and offers to give them up only if tha
 });
 
 it('names the package if crictl is missing', () => {
-  const hosts = installedHosts(shopDesign(3, 0));
-  hosts.unpack('plan', planBundleFor(shopDesign(3, 0), shopDesign(3, 1)));
-  hosts.exportDesign(shopDesign(3, 1));
+  const hosts = installedHosts(shopDesign(3, 1));
+  hosts.unpack('plan', planBundleFor(shopDesign(3, 1), shopDesign(3, 2)));
+  hosts.exportDesign(shopDesign(3, 2));
   const said = expectExitStatus(1, hosts.run('rm bin/crictl && sh plan/change.sh'));
   expect(said).toContain('master-3: crictl is missing: install the package cri-tools');
   expect(said).not.toContain('--from');
