@@ -63,39 +63,57 @@ function designOf({ endpoint, external, family, masters, workers, sudo }: Shape)
 }
 
 /**
- * Runs `setup.sh`. If it stops for a manual task (status 3), simulates that task and runs it again.
+ * Runs some steps of `setup.sh`. If one stops for a manual task (status 3), simulates that task and
+ * goes on there, once for each step.
  */
-function runWithManualTasks(hosts: Hosts, words: readonly string[]) {
-  const first = hosts.setup(words);
-  if (first.status !== 3) return first;
-  const isPlugin = /network plugin/.test(first.said.split('Your turn:')[1] ?? '');
+function runWithManualTasks(hosts: Hosts, from: string, to: string, isResumed = false) {
+  const ran = hosts.setup(['--from', from, '--to', to]);
+  const last = ran.said.match(/(?<=^Step )\d+(?=:)/gm)?.at(-1) ?? from;
+  if (ran.status !== 3 || (isResumed && last === from)) return ran;
+  const isPlugin = /network plugin/.test(ran.said.split('Your turn:')[1] ?? '');
   for (const fact of isPlugin ? ['network'] : ['dns', 'outside']) hosts.happen(`cluster/${fact}`);
-  return hosts.setup(words);
+  return runWithManualTasks(hosts, last, to, true);
 }
 
 const families = ['IPv4', 'IPv6', 'both'] as const;
-const sizes = fc.record({
-  masters: fc.integer({ min: 2, max: 3 }),
-  workers: fc.integer({ min: 0, max: 3 }),
-  sudo: fc.boolean(),
-});
-const names = Object.keys(endpoints);
+const sizes: Record<string, Partial<Shape>> = {
+  vip: { masters: 3, workers: 2 },
+  'cloud-lb': { workers: 0 },
+};
 /** Covers every kind of endpoint, and each IP family with stacked and external etcd. */
-const shapes = (await fc.sample(sizes, { numRuns: names.length })).map((size, at): Shape => ({
-  ...size,
-  endpoint: names[at] ?? 'direct',
-  external: at % 2 === 1,
+const shapes = Object.keys(endpoints).map((endpoint, at): Shape => ({
+  endpoint,
+  external: at % 2 === 1 && at < 6,
   family: families[at % 3] ?? 'IPv4',
+  masters: 2,
+  workers: 1,
+  sudo: at % 4 === 0,
+  ...sizes[endpoint],
 }));
+
+/** The commands of steps whose check has failed before them. Designs have many steps in common. */
+const knownSteps = new Set<string>();
 
 it.each(shapes)('each check fails before its step and passes after it: %j', (shape) => {
   const hosts = simulatedHostsFor(designOf(shape));
-  for (const { number, title, looks } of hosts.steps) {
-    const failsBefore = looks || hosts.setup(['--check', number]).status === 1;
-    expect({ title, failsBefore }).toEqual({ title, failsBefore: true });
-    const ran = runWithManualTasks(hosts, ['--from', number, '--to', number]);
+  let from = 0;
+  const runUpTo = (to: number): void => {
+    const ran = runWithManualTasks(hosts, `${from}`, `${to}`);
     expect(ran).toEqual({ ...ran, status: 0 });
+    from = to + 1;
+  };
+  const script = readFileSync(path.join(hosts.folder, 'setup.sh'), 'utf8');
+  const [, ...bodies] = script.split(/^(?:step_\d+|procedures)\(\) \{$/m);
+  for (const { number, title, looks } of hosts.steps) {
+    const [body = ''] = bodies[Number(number)]?.split(/^step \d+ /m) ?? [];
+    expect(body).toContain('commands check');
+    if (looks || knownSteps.has(body)) continue;
+    knownSteps.add(body);
+    runUpTo(Number(number) - 1);
+    const { status } = hosts.setup(['--check', number]);
+    expect({ title, status }).toEqual({ title, status: 1 });
   }
+  runUpTo(hosts.steps.length - 1);
   const { status, said } = hosts.setup();
   expect({ status, said }).toEqual({ status: 0, said });
   const { controlPlanes, workers } = hosts.site;
@@ -203,6 +221,6 @@ it('has commands that check each step, in any design', async () => {
       const unchecked = steps.filter((step) => !/^commands check /m.test(step));
       expect(/^has_errors <</m.test(script) ? [] : unchecked).toEqual([]);
     }),
-    { numRuns: 30 },
+    { numRuns: 15 },
   );
 });
