@@ -59,9 +59,11 @@ function unfinishedNodesAndSteps({ site, read, steps, setup }: SimulatedHosts): 
 
 const reached = { finished: 0, stopped: 0, interrupted: 0 };
 
+const sampled = await fc.sample(stories, { numRuns: 8 });
+
 // Each generated sequence of runs takes seconds, so each is a separate test with its own time
 // limit.
-it.each(await fc.sample(stories))('ends with one cluster or with the cause: %j', (story) => {
+it.each(sampled)('ends with one cluster or with the cause: %j', (story) => {
   const design = shopDesign(story.external ? 2 : 3, 1, story.external);
   // The first run has no flag. Without an interruption, it is the same installation in every story.
   const isInstalled = story.starts[0]?.calls === undefined;

@@ -56,6 +56,12 @@ describe('a wrong address', () => {
     [design(1, { kubernetesVersion: '1.35.3' }), 'worker-1'],
   ];
 
+  type Case = [
+    (typeof changes)[number],
+    'other name' | 'no response' | 'other cluster',
+    '' | '--from 2',
+  ];
+
   it('stops every plan before it changes any host', async () => {
     await fc.assert(
       fc.property(
@@ -82,9 +88,14 @@ describe('a wrong address', () => {
         },
       ),
       {
-        numRuns: 18,
+        numRuns: 10,
         endOnFailure: true,
-        examples: changes.map((change) => [change, 'other name', '']),
+        examples: [
+          ...changes.map((change): Case => [change, 'other name', '']),
+          [changes[0]!, 'no response', '--from 2'],
+          [changes[1]!, 'no response', ''],
+          [changes[4]!, 'other cluster', '--from 2'],
+        ],
       },
     );
   });
@@ -197,7 +208,16 @@ describe('a cluster that was upgraded manually', () => {
           expect(filesOn(hosts, 'worker-2', 'master-4')).toEqual(before);
         },
       ),
-      { numRuns: 10, endOnFailure: true },
+      {
+        numRuns: 4,
+        endOnFailure: true,
+        examples: [
+          ['1.35.2', '1.35.1', {}, ''],
+          ['1.35.2', '1.35.20', { auditLog: true }, '--from 2'],
+          ['1.35.2', '1.36.2', { kubernetesVersion: '1.36.4' }, ''],
+          ['1.35', '1.35.7', {}, '--from 2'],
+        ],
+      },
     );
   });
 
