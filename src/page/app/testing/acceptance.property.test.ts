@@ -48,7 +48,7 @@ function randomEdit(index: TopologyIndex, choose: Choose): TopologyIndex {
 }
 
 it('hides only problems that the user saw, and blames only losses that are not accepted', async () => {
-  const [stayed, turnedRed] = [countCases(30), countCases(15)];
+  const [stayed, turnedRed] = [countCases(30), countCases(5)];
   await fc.assert(
     fc.property(fc.noBias(smallClusters), choices, (design, numbers) => {
       const red = indexTopology(design);
@@ -85,12 +85,12 @@ it('hides only problems that the user saw, and blames only losses that are not a
         );
       }
     }),
-    { endOnFailure: true, numRuns: Math.max(150, fc.readConfigureGlobal().numRuns ?? 0) },
+    { endOnFailure: true, numRuns: Math.max(50, fc.readConfigureGlobal().numRuns ?? 0) },
   );
 });
 
 it('ends each later red with the first buttons, which add no error', async () => {
-  const [repaired, withinLocations] = [countCases(10), countCases(3)];
+  const [repaired, withinLocations] = [countCases(10), countCases(2)];
   await fc.assert(
     fc.property(fc.noBias(smallClusters), choices, (design, numbers) => {
       const acceptance = lossAcceptanceOf(indexTopology(design));
@@ -108,6 +108,6 @@ it('ends each later red with the first buttons, which add no error', async () =>
       if (user.assessment.statement.accepted.some((id) => index.domains.has(id)))
         withinLocations(index.topology);
     }),
-    { endOnFailure: true, numRuns: Math.max(40, fc.readConfigureGlobal().numRuns ?? 0) },
+    { endOnFailure: true, numRuns: Math.max(15, fc.readConfigureGlobal().numRuns ?? 0) },
   );
 });

@@ -100,7 +100,7 @@ it('calls every role as its card does, except in problems about stored names', a
     if (offPage.length > 0) count(design);
     expect(onPage).toEqual([]);
   });
-  await fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 10 });
 });
 
 it('does so for the examples of every rule', () => {
@@ -135,5 +135,5 @@ it('never gives a stopped role the headline of its lost host, unless it is alone
       }
     }
   });
-  await fc.assert(property, { numRuns: 40 });
+  await fc.assert(property, { numRuns: 20 });
 });

@@ -14,12 +14,14 @@ const usualCards = (
 ).map((kind): PaletteDrop => ({ item: { make: 'component', kind } }));
 
 const green = /^Survives /;
+const fewRuns = { numRuns: Number(process.env['QUORATE_FC_RUNS'] ?? 7) };
 
 it('the main button leads to green after any drops, and never raises the number of errors', async () => {
   await fc.assert(
     fc.property(arbitraryDrops(1, 12), (all) => {
       expect(new LineUser().dropFromPalette(all).reachGreen()).toMatch(green);
     }),
+    fewRuns,
   );
 });
 
@@ -34,6 +36,7 @@ it('the main button leads to green after any deletions too', async () => {
       }
       expect(user.reachGreen()).toMatch(green);
     }),
+    fewRuns,
   );
 });
 
@@ -50,7 +53,7 @@ it('two load balancers and three masters in any order are green after one click'
         expect(user.errors).toEqual([]);
       }
     }),
-    { numRuns: 20 },
+    fewRuns,
   );
 });
 

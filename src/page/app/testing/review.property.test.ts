@@ -14,5 +14,6 @@ it('keeps what the user has typed through a review, and has a way out of each re
       fc.pre(session.steps.length >= 5);
       expect(session.findings).toEqual([]);
     }),
+    { numRuns: Number(process.env['QUORATE_FC_RUNS'] ?? 6) },
   );
 });

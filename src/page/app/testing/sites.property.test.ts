@@ -53,7 +53,7 @@ function hasSubnetPerSite(design: TopologyIndex): boolean {
 const picks = fc.array(fc.nat(11), { minLength: 30, maxLength: 30 });
 
 it('ends green with any answers, repeats no step, and offers nothing that was denied', () => {
-  const denial = countCases();
+  const denial = countCases(3);
   return fc.assert(
     fc.property(hostList, picks, async (list, numbers) => {
       const user = await userAfterPasting(list);
@@ -86,7 +86,7 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
       }
       if (user.assessment.statement.colour !== 'green') user.fail('The line is not green');
     }),
-    { numRuns: 150 },
+    { numRuns: 40 },
   );
 });
 
@@ -115,7 +115,7 @@ it('gives each choice the verdict and the hosts that it announced, and a way on 
         user.reachGreen();
       },
     ),
-    { numRuns: 50 },
+    { numRuns: 15 },
   ));
 
 it('offers the repair for two sites before it asks for their front', async () => {

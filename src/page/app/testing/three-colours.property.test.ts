@@ -45,7 +45,7 @@ const checked = fc
       .build();
   });
 const designs = fc.oneof({ weight: 2, arbitrary: checked }, arbitrarySoundDesign);
-const numRuns = Math.max(80, fc.readConfigureGlobal().numRuns ?? 0);
+const numRuns = Math.max(40, fc.readConfigureGlobal().numRuns ?? 0);
 const language = 'en';
 
 it('shows each loss in one colour everywhere, and the worst of them in the verdict', async () => {

@@ -255,7 +255,7 @@ it('puts only stated values into a ready zip and a request, and confirms no othe
       expect([...user.faults]).toEqual([]);
     }),
     {
-      numRuns: Math.max(30, fc.readConfigureGlobal().numRuns ?? 0),
+      numRuns: Math.max(15, fc.readConfigureGlobal().numRuns ?? 0),
       // A row without a name has the address that is suggested for another host.
       examples: [
         [

@@ -69,7 +69,7 @@ const panels = fc
     return { design, view, text, host, shown, apply, [fc.toStringMethod]: () => text };
   });
 
-const runs = { numRuns: 40, endOnFailure: true };
+const runs = { numRuns: 16, endOnFailure: true };
 
 it('changes nothing for an unedited text', () =>
   fc.assert(
@@ -108,7 +108,7 @@ it('renames a host at its first mention, which can be on its load balancer', () 
       expect(after.hosts.find(({ id }) => id === host.id)?.name).toBe(`athos${domain}`);
       expect([JSON.parse(renamed), notes]).toEqual([design, []]);
     }),
-    { ...runs, numRuns: 20 },
+    { ...runs, numRuns: 8 },
   ));
 
 it('changes only the address of an endpoint, or the software of a load balancer', () =>

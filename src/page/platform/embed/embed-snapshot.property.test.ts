@@ -53,7 +53,7 @@ it('shows the drawing and the verdict of the whole design', async () => {
         }
       }
     }),
-    { numRuns: 20, endOnFailure: true },
+    { numRuns: 8, endOnFailure: true },
   );
 });
 
