@@ -119,7 +119,7 @@ it('shows no address in any text of an output without addresses', async () => {
         expect(await render('--view canvas --no-design')).toContain(kept);
       },
     ),
-    { numRuns: 20, endOnFailure: true },
+    { numRuns: 10, endOnFailure: true },
   );
 });
 

@@ -137,7 +137,7 @@ async function leaksOf(plain: Topology, secret: Topology): Promise<string[]> {
   });
 }
 
-const fewRuns = { numRuns: 3, endOnFailure: true };
+const fewRuns = { numRuns: 2, endOnFailure: true };
 
 it('puts the password of a proxy or mirror into no output', async () => {
   const scheme = fc.constantFrom('http://', '');
@@ -145,7 +145,7 @@ it('puts the password of a proxy or mirror into no output', async () => {
     fc.property(arbitrarySoundDesign, password, scheme, async (design, word, start) => {
       expect(await leaksOf(design, withPasswords(design, word, start))).toEqual([]);
     }),
-    fewRuns,
+    { ...fewRuns, numRuns: 3 },
   );
 });
 

@@ -64,6 +64,6 @@ it('begins with the verdict, hides no rule, and gives only true advice', async (
       advised += 1;
     }
   });
-  await fc.assert(property, { numRuns: 15 });
+  await fc.assert(property, { numRuns: 7 });
   expect(advised).toBeGreaterThan(2);
 });

@@ -18,7 +18,10 @@ import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
 
-const runs = { numRuns: Number(process.env['QUORATE_FC_RUNS'] ?? 25), endOnFailure: true };
+const runs = (count: number) => ({
+  numRuns: Number(process.env['QUORATE_FC_RUNS'] ?? count),
+  endOnFailure: true,
+});
 const designs = fc.oneof(
   arbitrarySoundDesign,
   arbitraryLikelyDesign,
@@ -26,7 +29,7 @@ const designs = fc.oneof(
     .tuple(fc.constantFrom(...installerIds), arbitraryLikelyDesign.map(withTcpChecks))
     .map(([installer, design]) => designWithInstaller(installer, design)),
 );
-const flags = fc.constantFrom('', '--config-files', '--install-scripts');
+const flags = ['', '--config-files', '--install-scripts'];
 
 /** Exports `design` from `design.json` to a new `output`. */
 function exportAnew(design: Topology, output: string, flag: string) {
@@ -63,7 +66,7 @@ it('exits with the code of check, and then says not to install the files', async
   const mixed = fc.oneof(designs, ordinaryDesign.map(withAcceptedRisk));
   const [passing, failing] = [countCases(3), countCases(3)];
   await fc.assert(
-    fc.property(mixed, flags, async (design, flag) => {
+    fc.property(mixed, fc.constantFrom(...flags), async (design, flag) => {
       const { status, err } = await exportAnew(design, 'status.zip', flag);
       const checked = await runCli('check design.json --format json');
       const hasErrors = JSON.parse(checked.out).counts.error > 0;
@@ -73,33 +76,35 @@ it('exits with the code of check, and then says not to install the files', async
         hasErrors,
       ]);
     }),
-    runs,
+    runs(12),
   );
 });
 
 it('passes diff while it is fresh, and fails it after any edit of the design', async () => {
-  const outputs = fc.constantFrom('out', 'out', 'out.zip');
+  const outputs = ['out', 'out.zip'].flatMap((output) => flags.map((flag) => ({ output, flag })));
+  const oneForEach = { minLength: edits.length, maxLength: edits.length };
+  // Each edit gets a design and a kind of export of its own.
   await fc.assert(
     fc.property(
-      designs,
-      flags,
-      outputs,
-      fc.constantFrom(...edits),
-      async (design, flag, output, edit) => {
-        const edited = writeDocument(edit(design));
-        fc.pre(edited !== writeDocument(design));
-        await exportAnew(design, output, flag);
-        expect(await runCli(`diff design.json ${output}`)).toMatchObject({
-          status: 0,
-          out: expect.stringMatching(/No differences\n$/),
-        });
-        writeFileSync('design.json', edited);
-        const { status, out } = await runCli(`diff design.json ${output}`);
-        expect(status).toBe(1);
-        expect(out).toMatch(/^\d+ changes?\b[^]*out of date/m);
-        expect(out).not.toContain('No differences');
+      fc.noBias(fc.array(designs, oneForEach)),
+      fc.shuffledSubarray(outputs, oneForEach),
+      async (all, exports) => {
+        const edited = all.map((design, at) => writeDocument(edits[at]!(design)));
+        fc.pre(all.every((design, at) => edited[at] !== writeDocument(design)));
+        for (const [at, { output, flag }] of exports.entries()) {
+          await exportAnew(all[at]!, output, flag);
+          expect(await runCli(`diff design.json ${output}`)).toMatchObject({
+            status: 0,
+            out: expect.stringMatching(/No differences\n$/),
+          });
+          writeFileSync('design.json', edited[at]!);
+          const { status, out } = await runCli(`diff design.json ${output}`);
+          expect(status).toBe(1);
+          expect(out).toMatch(/^\d+ changes?\b[^]*out of date/m);
+          expect(out).not.toContain('No differences');
+        }
       },
     ),
-    runs,
+    runs(1),
   );
 });

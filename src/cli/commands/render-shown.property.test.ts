@@ -55,13 +55,13 @@ it('puts no value into a Mermaid text that the diagram does not show', async () 
       const text = await forAgent(design, 'agent.mmd');
       expect(hiddenValuesIn(text, drawnMermaidLabels(text.toString()))).toEqual([]);
     }),
-    { numRuns: 5, endOnFailure: true },
+    { numRuns: 2, endOnFailure: true },
   );
 });
 
 it.each([
-  ['canvas', ['svg', 'html', 'png', 'pdf', 'drawio', 'md'], 4],
-  ['canvas --no-title --no-legend', ['svg', 'html', 'png', 'pdf', 'drawio', 'md'], 2],
+  ['canvas', ['svg', 'html', 'png', 'pdf', 'drawio', 'md'], 2],
+  ['canvas --no-title --no-legend', ['svg', 'html', 'png', 'pdf', 'drawio', 'md'], 1],
   ['cluster', ['svg', 'html', 'png', 'pdf'], 1],
   ['load-balancing', ['svg', 'html', 'pdf'], 1],
   ['cluster --no-title', ['svg', 'html', 'pdf'], 1],

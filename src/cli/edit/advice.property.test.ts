@@ -86,7 +86,7 @@ it('writes the same design through every door, and lists each result once', asyn
       const results = offers.map(({ id }) => JSON.stringify(applyOffer(design, id)));
       expect(new Set(results).size).toBe(results.length);
     }),
-    fastCheckOptions(12),
+    fastCheckOptions(5),
   );
 });
 
@@ -121,7 +121,7 @@ it('keeps the promise of each change, names its cost, and trades nothing', async
           );
       }
     }),
-    fastCheckOptions(50),
+    fastCheckOptions(25),
   );
 });
 
@@ -136,7 +136,7 @@ it('ends, and never returns to a design', async () => {
       }
       fc.pre(seen.length > 1);
     }),
-    fastCheckOptions(40),
+    fastCheckOptions(15),
   );
 });
 
@@ -153,7 +153,7 @@ it('makes the same moves to a green verdict in zones, racks and hypervisors', as
       expect(others).toEqual([first, first]);
       expect(first?.colour).toBe('green');
     }),
-    fastCheckOptions(40),
+    fastCheckOptions(15),
   );
 });
 

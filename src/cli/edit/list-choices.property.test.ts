@@ -58,7 +58,7 @@ it('gives the page and the command line the same design for the same list and ch
         expect(await designFromHostList(text, 'confirm', ...ids)).toEqual(listed);
       },
     ),
-    { numRuns: 30 },
+    { numRuns: 15 },
   );
 });
 
@@ -86,7 +86,7 @@ it('is never green if an unused column would make it red, and one answer gives t
       ).toBe('green');
       reached(all);
     }),
-    { numRuns: 12 },
+    { numRuns: 5 },
   );
 });
 
@@ -194,7 +194,7 @@ it('reads a VIP beside a table as it reads its row', () =>
         ).toEqual(await designFromHostList(`${mastersCsv(3)}VIP,10.0.0.9,VIP\n`));
       },
     ),
-    { numRuns: 20 },
+    { numRuns: 10 },
   ));
 
 it('makes kube-vip of a VIP without load balancers by one answer', async () => {

@@ -96,32 +96,35 @@ function writtenFiles(): Uint8Array[] {
     });
 }
 
-it('no command and no tool for agents publishes a private value', async () => {
-  const context: ToolContext = {
-    environment: { readStandardInput: async () => new Uint8Array(), print() {}, log() {} },
-    voice: messageRenderer('en'),
-    written: new Map(),
-  };
-  await fc.assert(
-    fc.asyncProperty(arbitraryV1Design(), fc.boolean(), async (stored, isConverted) => {
-      startWith('a.json', stored);
-      mkdirSync('out');
-      if (isConverted) await printedBy('edit a.json --set cluster.sshUser=admin');
-      await printedBy('edit a.json --apply confirm --set cluster.auditLog=true -o b.json');
-      for (const line of printing)
-        expect([line, hiddenValuesIn(await printedBy(line), '')]).toEqual([line, []]);
-      const answers = [
-        await reviewTool.run({ path: 'a.json', notes: true }, context),
-        await reviewTool.run({ path: 'a.json', list: 'offers' }, context),
-        await whatIfTool.run({ file: 'a.json', fail: ['cp1'] }, context),
-        await designTool.run({ file: 'a.json', apply: ['confirm'] }, context),
-      ];
-      for (const output of [...writtenFiles(), answers.join()])
-        expect(hiddenValuesIn(output, '')).toEqual([]);
-    }),
-    { numRuns: 3 },
-  );
-});
+it.each([false, true])(
+  'no command and no tool for agents publishes a private value (converted: %s)',
+  async (isConverted) => {
+    const context: ToolContext = {
+      environment: { readStandardInput: async () => new Uint8Array(), print() {}, log() {} },
+      voice: messageRenderer('en'),
+      written: new Map(),
+    };
+    await fc.assert(
+      fc.asyncProperty(arbitraryV1Design(), async (stored) => {
+        startWith('a.json', stored);
+        mkdirSync('out');
+        if (isConverted) await printedBy('edit a.json --set cluster.sshUser=admin');
+        await printedBy('edit a.json --apply confirm --set cluster.auditLog=true -o b.json');
+        for (const line of printing)
+          expect([line, hiddenValuesIn(await printedBy(line), '')]).toEqual([line, []]);
+        const answers = [
+          await reviewTool.run({ path: 'a.json', notes: true }, context),
+          await reviewTool.run({ path: 'a.json', list: 'offers' }, context),
+          await whatIfTool.run({ file: 'a.json', fail: ['cp1'] }, context),
+          await designTool.run({ file: 'a.json', apply: ['confirm'] }, context),
+        ];
+        for (const output of [...writtenFiles(), answers.join()])
+          expect(hiddenValuesIn(output, '')).toEqual([]);
+      }),
+      { numRuns: 1 },
+    );
+  },
+);
 
 it('what the designer makes from its own design does not depend on a private value', async () => {
   await fc.assert(

@@ -24,24 +24,31 @@ function write(path: string, text: string): void {
 const listIn = (folder: string): string => `${folder}/quorate-checksums.txt`;
 
 it('leaves exactly the files of a first export, whatever was exported before', async () => {
+  const ids = Object.keys(installers) as InstallerId[];
   const anyExport = fc.record({
     design: ordinaryDesign,
-    installer: fc.constantFrom(...(Object.keys(installers) as InstallerId[])),
     flag: fc.constantFrom('--config-files', '--install-scripts'),
   });
+  const oneForEach = { minLength: ids.length, maxLength: ids.length };
   await fc.assert(
-    fc.property(fc.array(anyExport, { minLength: 3, maxLength: 3 }), async (exports) => {
-      for (const folder of ['reused', 'fresh']) fs.rmSync(folder, { recursive: true, force: true });
-      for (const { design, installer, flag } of exports) {
-        write('a.json', writeDocument({ ...design, cluster: { ...design.cluster, installer } }));
-        const { status, err } = await runCli(`export a.json ${flag} -o reused`);
-        expect(status !== 2 || err).toBe(true);
-      }
-      await runCli(`export a.json ${exports.at(-1)?.flag} -o fresh`);
-      expect(filesIn('reused')).toEqual(filesIn('fresh'));
-      expect(fs.existsSync('.quorate')).toBe(false);
-    }),
-    { numRuns: 12, endOnFailure: true },
+    fc.property(
+      fc.shuffledSubarray(ids, oneForEach),
+      fc.noBias(fc.array(anyExport, oneForEach)),
+      async (order, exports) => {
+        fs.rmSync('reused', { recursive: true, force: true });
+        for (const [at, { design, flag }] of exports.entries()) {
+          const cluster = { ...design.cluster, installer: order[at]! };
+          write('a.json', writeDocument({ ...design, cluster }));
+          const { status, err } = await runCli(`export a.json ${flag} -o reused`);
+          expect(status !== 2 || err).toBe(true);
+          fs.rmSync('fresh', { recursive: true, force: true });
+          await runCli(`export a.json ${flag} -o fresh`);
+          expect(filesIn('reused')).toEqual(filesIn('fresh'));
+        }
+        expect(fs.existsSync('.quorate')).toBe(false);
+      },
+    ),
+    { numRuns: 1, endOnFailure: true },
   );
 });
 

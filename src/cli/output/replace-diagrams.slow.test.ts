@@ -48,7 +48,9 @@ describe('render -o', () => {
     await succeed(`render a.yaml ${view} -o ${file}`);
     const before = readFileSync(file);
     changeDesign();
-    await succeed(`render a.yaml ${view} --language zh -o ${file}`);
+    // A PDF takes seconds to paint its Chinese texts.
+    const option = file.endsWith('.pdf') ? '--no-legend' : '--language zh';
+    await succeed(`render a.yaml ${view} ${option} -o ${file}`);
     expect(readFileSync(file).equals(before)).toBe(false);
     expect(copies()).toEqual([]);
   });

@@ -111,11 +111,12 @@ describe.each(['export NEXT --config-files', 'plan running.json NEXT'])('%s', (l
     ['an older version’s export', (): Folder => ({ ...third, ...asOlder(first) }), true],
   ])('can stop at any file over %s, and be repeated', async (_, earlier, needsCopies) => {
     const before = earlier();
-    // The hosts' files are all alike, so one of the cases is enough for them.
-    const stops = Object.keys(second).filter(
-      (path) =>
-        path !== checksumListPath && (before === first || !/(?:hosts|runner|tools)\//.test(path)),
-    );
+    // The files of a subfolder are all alike, so one of them is enough. Over an earlier export, the
+    // stops also include a config that changes on some hosts and is new on another.
+    const paths = Object.keys(withoutList(second));
+    const oneOfEach = new Map(paths.map((path) => [path.split('/')[0], path])).values();
+    const configs = paths.filter((path) => before === first && path.endsWith('keepalived.conf'));
+    const stops = new Set([...oneOfEach, ...configs]);
     for (const stop of stops) {
       for (const next of [second, third]) {
         startWith(before);
