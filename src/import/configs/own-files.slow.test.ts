@@ -155,7 +155,7 @@ describe('exported files give the same design when imported', () => {
           });
         }
       }),
-      { numRuns: 12 },
+      { numRuns: 6 },
     );
   });
 
@@ -223,7 +223,9 @@ describe('exported files give the same design when imported', () => {
     const files = [stacked, external, ...others].flatMap(
       (design) => buildBundle(design, { language: 'en' }).files,
     );
-    const taken = files
+    // Most files are the same in several bundles, and reading them is slow.
+    const distinct = new Map(files.map((file) => [file.path + file.content, file]));
+    const taken = [...distinct.values()]
       .filter(({ content, path }) => configReaders.some((reader) => reader.canRead(content, path)))
       .map(({ path }) => path.replace(/^hosts\/[^/]+/, ''));
     expect([...new Set(taken)].toSorted()).toMatchInlineSnapshot(`

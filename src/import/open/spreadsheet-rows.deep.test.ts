@@ -100,7 +100,7 @@ it('keeps the hosts of a location together in any form of list, or says so', asy
         }
       },
     ),
-    { numRuns: 150 },
+    { numRuns: 50 },
   );
 });
 

@@ -4,7 +4,7 @@ import { type Topology } from '../../design/model/topology.ts';
 import { bankDesign } from '../../testing/designs/bank-design.ts';
 import { FolderHosts, type Collected } from '../../testing/hosts/folder-hosts.ts';
 import { haproxyFile } from '../../testing/imports/imported.ts';
-import { withAddressesByName } from '../../testing/plans/planned.ts';
+import { stackedDesign, withAddressesByName } from '../../testing/plans/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { importConfigs, type GivenConfig } from '../configs/read-configs.ts';
 import { compareRunning } from '../open/compare-running.ts';
@@ -254,7 +254,8 @@ describe('collect.sh on installed hosts, and the comparison', () => {
 
   it('see a flag that one master has lost, and static pods that are gone', async () => {
     const bank = bankDesign();
-    const [, second = '', third = ''] = hosts.install(bank).controlPlanes.map((at) => at.address);
+    const changed = hosts.install(bank).controlPlanes.slice(1, 3);
+    const [second = '', third = ''] = changed.map((at) => at.address);
     const got = collect();
     expect(await compareWithDesign(bank, got.files)).toEqual({
       differences: [],
@@ -268,7 +269,8 @@ describe('collect.sh on installed hosts, and the comparison', () => {
     hosts.edit(second, server, (text) => text.replace(/.*encryption-provider.*\n/, ''));
     hosts.removeFromHost(third, server, 'kube-apiserver');
     hosts.removeFromHost(third, undefined, 'kube-scheduler');
-    expect((await compareWithDesign(bank, collect().files)).differences).toEqual([
+    const { files } = hosts.collect(...changed.map(({ name }) => name));
+    expect((await compareWithDesign(bank, files)).differences).toEqual([
       expect.stringMatching(/^kube-apiserver on \S+2: --encryption-provider-config is missing/),
       expect.stringMatching(/^kube-apiserver on \S+3: Not found on the host/),
       expect.stringMatching(/^kube-scheduler on \S+3: It is not running/),
@@ -276,15 +278,16 @@ describe('collect.sh on installed hosts, and the comparison', () => {
   });
 
   it('see changes of the flags that kubeadm sets on its own', async () => {
-    const [first = ''] = hosts.install(design).controlPlanes.map((at) => at.address);
+    const single = stackedDesign(1, 1);
+    const [first = ''] = hosts.install(single).controlPlanes.map((at) => at.address);
     const edit = (pod: string, from: RegExp, to: string): void =>
       hosts.edit(first, `/etc/kubernetes/manifests/${pod}.yaml`, (text) => text.replace(from, to));
     edit('kube-apiserver', /Node,RBAC/, 'AlwaysAllow');
     edit('kube-controller-manager', /.*--controllers.*\n/, '');
     edit('etcd', /\/var\/lib\/etcd/, '/tmp/etcd');
     const { files } = collect();
-    expect(await compareRunning(design, files)).toMatchObject({ diff: { elements: [] } });
-    expect((await compareWithDesign(design, files)).differences).toEqual([
+    expect(await compareRunning(single, files)).toMatchObject({ diff: { elements: [] } });
+    expect((await compareWithDesign(single, files)).differences).toEqual([
       expect.stringContaining('--authorization-mode is AlwaysAllow. The design has Node,RBAC.'),
       expect.stringContaining('--controllers is missing'),
       expect.stringContaining('--data-dir is /tmp/etcd'),
@@ -328,7 +331,9 @@ describe('collect.sh on installed hosts, and the comparison', () => {
     expect((await compareWithDesign(guarded, collect().files)).differences).toEqual([]);
     hosts.edit(balancers[1]!, keepalived, (text) => text.replace('pass same', 'pass other'));
     hosts.edit(balancers[0]!, '/etc/keepalived/chk_lb.sh', () => '#!/bin/sh\nexit 0\n');
-    expect((await compareWithDesign(guarded, collect().files)).differences).toEqual([
+    expect(
+      (await compareWithDesign(guarded, hosts.collect('lb-1', 'lb-2').files)).differences,
+    ).toEqual([
       expect.stringMatching(/^keepalived on lb-1: .*[Cc]heck/),
       'keepalived on lb-2: The VRRP password differs from the one on lb-1.',
     ]);

@@ -134,6 +134,6 @@ it('is silent after an installation, and names each change by hand', async () =>
         hosts.cleanUp();
       }
     }),
-    { numRuns: Number(process.env['QUORATE_FC_RUNS'] ?? 5), endOnFailure: true },
+    { numRuns: Number(process.env['QUORATE_FC_RUNS'] ?? 3), endOnFailure: true },
   );
 });

@@ -89,32 +89,38 @@ it.each([
         id: id + part,
       }));
   });
-  const reached = countCases(6);
+  async function expectToCountAsFailed(each: (typeof cases)[number], isRemoved: boolean) {
+    const folder = `running/${each.name}`;
+    const line = isRemoved ? '' : `stopped ${each.process}\n`;
+    // Edits the record in collect.sh's format, because running the script for each case would
+    // take minutes.
+    const after = await imported(
+      sound.flatMap(({ file, text }) => {
+        if (!file.startsWith(`${folder}/`)) return { file, text };
+        const isGone =
+          isRemoved && (file === folder + each.path || file.includes(`/etc/${each.process}/`));
+        return isGone ? [] : { file, text: text.replace(`runs ${each.process}\n`, line) };
+      }),
+    );
+    const [found, wanted] = [indexTopology(after.topology), apiStatesAfterLoss(index, each.id)];
+    expect(apiStatesAfterLoss(withLikelyAnswers(found))).toEqual(wanted);
+    const isFatal = index.topology.hosts.some(
+      ({ name }) => wanted[`${name} ${name}`] === 'unavailable',
+    );
+    expect(judge(found).state).toBe(isFatal ? 'fails' : 'survives');
+    expect(after.alarms.filter((alarm) => !before.alarms.includes(alarm))).toEqual([
+      isRemoved ? 'program-missing' : 'program-stopped',
+    ]);
+  }
+  const reached = countCases(5);
   await fc.assert(
-    fc.property(fc.constantFrom(...cases), fc.boolean(), async (each, isRemoved) => {
-      const folder = `running/${each.name}`;
-      const line = isRemoved ? '' : `stopped ${each.process}\n`;
-      // Edits the record in collect.sh's format, because running the script for each case would
-      // take minutes.
-      const after = await imported(
-        sound.flatMap(({ file, text }) => {
-          if (!file.startsWith(`${folder}/`)) return { file, text };
-          const isGone =
-            isRemoved && (file === folder + each.path || file.includes(`/etc/${each.process}/`));
-          return isGone ? [] : { file, text: text.replace(`runs ${each.process}\n`, line) };
-        }),
-      );
-      const [found, wanted] = [indexTopology(after.topology), apiStatesAfterLoss(index, each.id)];
-      expect(apiStatesAfterLoss(withLikelyAnswers(found))).toEqual(wanted);
-      const isFatal = index.topology.hosts.some(
-        ({ name }) => wanted[`${name} ${name}`] === 'unavailable',
-      );
-      expect(judge(found).state).toBe(isFatal ? 'fails' : 'survives');
-      expect(after.alarms.filter((alarm) => !before.alarms.includes(alarm))).toEqual([
-        isRemoved ? 'program-missing' : 'program-stopped',
-      ]);
-      reached(each);
+    fc.property(fc.shuffledSubarray(cases, { minLength: cases.length }), async (shuffled) => {
+      // Each program is stopped and removed on one of its hosts.
+      for (const each of new Map(shuffled.map((one) => [one.path, one])).values()) {
+        for (const isRemoved of [false, true]) await expectToCountAsFailed(each, isRemoved);
+        reached(each.path);
+      }
     }),
-    { numRuns: 25 },
+    { numRuns: 1, endOnFailure: true },
   );
 });

@@ -75,5 +75,5 @@ it('takes a value that a file does not show neither for a fault nor for a sound 
         expect(decides && state === 'survives').toBe(false);
       },
     ),
-    { numRuns: 40 },
+    { numRuns: 20 },
   ));

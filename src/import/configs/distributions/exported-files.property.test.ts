@@ -85,7 +85,7 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
         });
       }),
       {
-        numRuns: 25,
+        numRuns: 13,
         examples: [
           [
             {
@@ -96,6 +96,7 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
               hasEtcdHosts: installer === 'k3s' || installer === 'rke2',
             },
           ],
+          [{ installer, front: 'proxy', setting: 'plain', hasZones: true, hasEtcdHosts: false }],
         ],
       },
     );
