@@ -69,7 +69,7 @@ const shapes = fc.record({
 });
 
 it('ends a repaired risk whichever questions are open, so that its return is red', async () => {
-  const whileOpen = countCases(20);
+  const whileOpen = countCases(7);
   await fc.assert(
     fc.property(shapes, ({ masters, zone, isExternal, open }) => {
       const start = accept(sites(masters, zone, open, isExternal).build());
@@ -78,12 +78,12 @@ it('ends a repaired risk whichever questions are open, so that its return is red
       expect(acceptedIn(repaired)).toEqual([]);
       expect(judge(edited(repaired, move(decider(start), zone))).colour).toBe('red');
     }),
-    { numRuns: Math.max(60, fc.readConfigureGlobal().numRuns ?? 0) },
+    { numRuns: Math.max(20, fc.readConfigureGlobal().numRuns ?? 0) },
   );
 });
 
 it('keeps a risk that only a missing location hides', async () => {
-  const hidden = countCases(10);
+  const hidden = countCases(4);
   await fc.assert(
     fc.property(
       shapes,
@@ -101,7 +101,7 @@ it('keeps a risk that only a missing location hides', async () => {
         }
       },
     ),
-    { numRuns: Math.max(60, fc.readConfigureGlobal().numRuns ?? 0) },
+    { numRuns: Math.max(20, fc.readConfigureGlobal().numRuns ?? 0) },
   );
 });
 

@@ -76,7 +76,6 @@ it('proposes nothing that takes a master out of the pool', async () => {
         ]);
       }
     }),
-    { numRuns: Math.max(40, fc.readConfigureGlobal().numRuns ?? 0) },
   );
   expect(tried).toBeGreaterThan(100);
 });

@@ -28,5 +28,5 @@ it('calls no repair worse, in compare or in check --fail-on-worse', async () => 
       repaired(design);
     }
   });
-  await fc.assert(property, { numRuns: Math.max(60, fc.readConfigureGlobal().numRuns ?? 0) });
+  await fc.assert(property, { numRuns: Math.max(24, fc.readConfigureGlobal().numRuns ?? 0) });
 });

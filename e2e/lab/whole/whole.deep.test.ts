@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkedPlan } from '../../../src/change/checked-plan.ts';
+import { memoizeByText } from '../../../src/design/model/utils/memoize.ts';
 import { readArguments } from '../arguments.ts';
 import { chapterOf } from './chapters.ts';
 import { buildDesignBundle } from '../../../src/bundle/design-bundle.ts';
@@ -13,8 +14,10 @@ import { stepsOfScript } from './scripts.ts';
 import { readWholeDesign } from './whole.ts';
 import { countWrites } from './writer.ts';
 
+/** Reading a design exports it, so each is read once. */
+const designNamed = memoizeByText(readWholeDesign);
 const fileOf = (design: string, file: string): string =>
-  readWholeDesign(design).files.get(file)?.text ?? '';
+  designNamed(design).files.get(file)?.text ?? '';
 
 describe('the arguments for whole clusters', () => {
   it('name a design, its plans and its plays', () => {
@@ -46,7 +49,7 @@ describe('--whole all', () => {
   });
 
   it.each(everyWholeRun)('has no errors in $design and its plans', ({ design, plans }) => {
-    const designs = [design, ...plans].map((name) => readWholeDesign(name).topology);
+    const designs = [design, ...plans].map((name) => designNamed(name).topology);
     for (const [at, to] of designs.entries()) {
       const { problems, obstacles } = checkedPlan(designs[at - 1] ?? to, to);
       expect([...problems, ...obstacles]).toEqual([]);
@@ -54,12 +57,12 @@ describe('--whole all', () => {
   });
 
   it.each([...wholeDesigns.keys()])('exports scripts that agree to install %s', (name) => {
-    expect(buildDesignBundle(readWholeDesign(name).topology, 'en').errors).toEqual([]);
+    expect(buildDesignBundle(designNamed(name).topology, 'en').errors).toEqual([]);
   });
 
   it('can plan a second master', () => {
     const target = labDesignOf('two-masters', withSecondMaster()).topology;
-    expect(checkedPlan(readWholeDesign('handwritten').topology, target).problems).toEqual([]);
+    expect(checkedPlan(designNamed('handwritten').topology, target).problems).toEqual([]);
   });
 });
 

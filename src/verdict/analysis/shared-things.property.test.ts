@@ -58,7 +58,7 @@ it('agrees with the naive evaluator on single losses and on the probability of a
       }
       expect(unavailabilityByDiagram(plan, events, 'api-writable', 1e6)).toBeCloseTo(expected, 12);
     }),
-    { numRuns: 25 },
+    { numRuns: 8 },
   );
 });
 

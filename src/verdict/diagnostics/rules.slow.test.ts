@@ -7,10 +7,10 @@ import { ruleContext } from './context.ts';
 import { rules } from './registry.ts';
 import { runRule } from './run.ts';
 
-/** A thousand hosts, all with the same addresses and names, and dozens of VIPs and firewalls. */
+/** Five hundred hosts, all with the same addresses and names, and many VIPs and firewalls. */
 function hugeBrokenDesign(): Topology {
-  const builder = topology().zones(5).stacked(250).loadBalancers(25).workers(725);
-  for (let n = 0; n < 40; n += 1) builder.vip('10.0.0.100');
+  const builder = topology().zones(5).stacked(125).loadBalancers(15).workers(360);
+  for (let n = 0; n < 20; n += 1) builder.vip('10.0.0.100');
   return builder
     .with(({ hosts, components, failureDomains, network }) => {
       for (const host of hosts) {

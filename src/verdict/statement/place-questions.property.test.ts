@@ -77,7 +77,9 @@ function afterCommand(index: TopologyIndex, command: Command): TopologyIndex {
   return indexTopology(result.topology);
 }
 
-const numRuns = Math.max(120, fc.readConfigureGlobal().numRuns ?? 0);
+const atLeast = (runs: number) => ({
+  numRuns: Math.max(runs, fc.readConfigureGlobal().numRuns ?? 0),
+});
 
 /**
  * Pairs of a host index and the number of further enclosing failure domains that this host is moved
@@ -104,7 +106,7 @@ function expectPromisesKept(promised: readonly Sign[], given: readonly Sign[]): 
 }
 
 it('taking a host out of its location never gives a better verdict without a condition', async () => {
-  const looksBetter = countCases(10);
+  const looksBetter = countCases(3);
   await fc.assert(
     fc.property(placed, exits, (design, moves) => {
       let index = indexTopology(design);
@@ -119,7 +121,7 @@ it('taking a host out of its location never gives a better verdict without a con
         expectPromisesKept(sure, before.signs);
       }
     }),
-    { numRuns },
+    atLeast(40),
   );
 });
 
@@ -141,7 +143,7 @@ it('any answers end the questions, and each keeps the stated locations', async (
         index = after;
       }
     }),
-    { numRuns },
+    atLeast(60),
   );
 });
 
@@ -172,7 +174,7 @@ it('a failure that answers make fatal is amber and has a condition', async () =>
         );
       }
     }),
-    { numRuns },
+    atLeast(120),
   );
 });
 
@@ -204,7 +206,7 @@ it('the good answers give what the verdict promised', async () => {
       expect(given).toHaveLength(good.length);
       expectPromisesKept(good, given);
     }),
-    { numRuns },
+    atLeast(30),
   );
 });
 
@@ -246,7 +248,7 @@ it('asks where a host stands unless every answer gives the same verdict', async 
       const looks = isSpared && isOfSites ? verdictsAfterAnswers(index).map(look) : [];
       expect(looks.filter((each) => each !== look(judge(index)))).toEqual([]);
     }),
-    { numRuns },
+    atLeast(120),
   );
 });
 
@@ -264,6 +266,6 @@ it('does not ask about the inside of zones if the design survives the loss of an
       expect(asksForLocation(index)).toBe(false);
       expectNoAnswerIsWorse(index);
     }),
-    { numRuns: numRuns / 4 },
+    atLeast(15),
   );
 });

@@ -11,6 +11,18 @@ function analysis(document: Topology, options: AnalysisOptions = {}) {
   return runToEnd(analyseExactly(indexTopology(document), options));
 }
 
+/** Runs the analysis to its end, and expects that it reports a rising share of its work. */
+function analysisWithProgress(document: Topology, options: AnalysisOptions = {}) {
+  const job = analyseExactly(indexTopology(document), options);
+  const shares: number[] = [];
+  let step = job.next();
+  for (; step.done !== true; step = job.next()) shares.push(step.value);
+  expect(shares.length).toBeGreaterThan(4);
+  expect(shares).toEqual(shares.toSorted((a, b) => a - b));
+  expect(shares.every((share) => share >= 0 && share <= 1)).toBe(true);
+  return step.value;
+}
+
 const soundDesign = (): Topology => topology().zones(3).stacked(3).loadBalancers(2).vip('').build();
 
 describe('analyse', () => {
@@ -62,12 +74,12 @@ describe('analyse', () => {
     expect(availability[0]?.unavailability).toBeGreaterThan(0);
   });
 
-  it('counts the first orders and says so where all would be too much', () => {
+  it('reports its progress, and counts the first orders and says so where all would be too much', () => {
     const document = oracleTopology('medium-ext');
-    const bounded = analysis(document, { mostNodes: 60 });
+    const bounded = analysisWithProgress(document, { mostNodes: 60 });
     expect(bounded.limits).toContain('bdd-budget');
     expect(bounded.importance).toBeNull();
-    const whole = analysis(document);
+    const whole = analysisWithProgress(document);
     const { completeUpTo, countByOrder } = bounded.cutSets;
     expect(completeUpTo).toBeGreaterThanOrEqual(2);
     expect(countByOrder).toEqual(whole.cutSets.countByOrder.slice(0, completeUpTo!));
@@ -108,13 +120,5 @@ describe('analyse', () => {
     expect(limits).toContain('bdd-budget');
     expect(cutSets).toEqual(analysis(document).cutSets);
     expect(cutSets.completeUpTo).toBeNull();
-  });
-
-  it.each([undefined, 60])('reports its progress, with %s nodes', (mostNodes) => {
-    const options = mostNodes === undefined ? {} : { mostNodes };
-    const shares = [...analyseExactly(indexTopology(oracleTopology('medium-ext')), options)];
-    expect(shares.length).toBeGreaterThan(4);
-    expect(shares).toEqual(shares.toSorted((a, b) => a - b));
-    expect(shares.every((share) => share >= 0 && share <= 1)).toBe(true);
   });
 });
