@@ -9,7 +9,7 @@ import { awkwardText } from '../testing/generators/awkward-text.ts';
 import { countCases } from '../testing/generators/count-cases.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { inLanguage, languages, renderMessage } from '../design/model/message.ts';
-import { buildBundle, exporterFailed } from './bundle.ts';
+import { buildBundle, exporterFailed, type Bundle } from './bundle.ts';
 import type { BundleFile } from './exporter.ts';
 import { designWithInstaller } from '../testing/generators/arbitrary-installer.ts';
 import type { Topology } from '../design/model/topology.ts';
@@ -70,12 +70,16 @@ const hostileText = fc
 
 const designs = fc.oneof(arbitraryTopology(), arbitraryBrokenTopology(), hostileText);
 
+/** The tests draw the same cases, so the bundles of the first ones are kept. */
+const known = new Map<string, Bundle>();
+
 const bundlesOf = (documents: fc.Arbitrary<Topology>) =>
-  fc.tuple(documents, fc.constantFrom(...languages)).map(([document, language]) => ({
-    topology: document,
-    language,
-    bundle: buildBundle(document, { language }),
-  }));
+  fc.tuple(documents, fc.constantFrom(...languages)).map(([document, language]) => {
+    const key = JSON.stringify([document, language]);
+    const bundle = known.get(key) ?? buildBundle(document, { language });
+    if (known.size < 50) known.set(key, bundle);
+    return { topology: document, language, bundle };
+  });
 
 const bundles = bundlesOf(designs);
 const bundlesWithInventory = bundlesOf(
@@ -255,13 +259,15 @@ describe('a bundle of any topology', () => {
 
   it('contains scripts with valid sh syntax', async () => {
     const reached = countCases();
+    const valid = new Set<string>();
     await fc.assert(
       fc.property(bundles, ({ bundle }) => {
         for (const { path, content } of bundle.files) {
-          if (!/^on$|\.sh$/.test(path)) continue;
+          if (!/^on$|\.sh$/.test(path) || valid.has(content)) continue;
           const { status, stderr } = spawnSync('sh', ['-n'], { input: content, encoding: 'utf8' });
           reached(bundle);
           expect({ path, status, stderr }).toEqual({ path, status: 0, stderr: '' });
+          valid.add(content);
         }
       }),
     );

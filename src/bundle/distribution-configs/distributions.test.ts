@@ -10,13 +10,17 @@ import { computeTolerance } from '../../verdict/analysis/compute-tolerance.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 import { readinessOf } from '../draft/readiness.ts';
+import type { BundleFile } from '../exporter.ts';
+
+/** Many tests read the same design, so each bundle is built once. */
+const knownFiles = new Map<string, readonly BundleFile[]>();
 
 function bundleOf(shape: DistributionShape, cluster: Partial<Cluster> = {}) {
-  const design = distributionDesign(shape);
-  const { files } = buildDesignBundle(
-    { ...design, cluster: { ...design.cluster, ...cluster } },
-    'en',
-  );
+  const plain = distributionDesign(shape);
+  const design = { ...plain, cluster: { ...plain.cluster, ...cluster } };
+  const key = JSON.stringify(design);
+  const files = knownFiles.get(key) ?? buildDesignBundle(design, 'en').files;
+  knownFiles.set(key, files);
   return (end: string): string =>
     files.flatMap(({ path, content }) => (path.endsWith(end) ? content : [])).join('');
 }

@@ -1,8 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
 import { findLosses } from '../../testing/outputs/find-losses.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { buildBundle } from '../bundle.ts';
+import { buildConfigFiles } from '../bundle.ts';
 
 const configNames = { haproxy: 'haproxy.cfg', nginx: 'nginx.conf' } as const;
 
@@ -19,7 +20,7 @@ it('asks about the masters that go, unless some stay and as many come', async ()
           const design = topology().stacked(numbers.length).loadBalancers(1, { software }).build();
           for (const [at, host] of design.hosts.entries())
             host.addresses = [network + (numbers[at] ?? 9)];
-          const { files } = buildBundle(design, { language: 'en' });
+          const files = buildConfigFiles(indexTopology(design));
           return files.find(({ path }) => path.endsWith(configNames[software]))?.content;
         });
         const gone = before.filter((each) => !after.includes(each));
