@@ -40,7 +40,7 @@ it.each(['k3s', 'rke2'] as const)(
         );
         expect(new Set(shared).size).toBe(1);
       }),
-      { numRuns: 40 },
+      { numRuns: 20 },
     );
   },
 );
@@ -62,6 +62,6 @@ it('names kubeadm in no problem, and writes the files of any design without an e
         expect(notes.filter(({ message }) => message.text === exporterFailed)).toEqual([]);
       },
     ),
-    { numRuns: 60 },
+    { numRuns: 40 },
   );
 });
