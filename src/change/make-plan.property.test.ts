@@ -38,14 +38,17 @@ describe('planChange', () => {
     expect(planned).toBeGreaterThan(0);
   });
 
-  it('keeps the quorum and the redundancy of both designs, or warns', async () => {
+  it('shows the state after each step, and keeps the quorum and the redundancy of both designs, or warns', async () => {
     const reached = countCases();
     await fc.assert(
       fc.property(arbitrarySoundDesign, arbitrarySoundDesign, (from, to) => {
         const { start, steps } = planChange(from, to);
         const least = Math.min(start.spareMembers, steps.at(-1)?.after.spareMembers ?? 0);
-        for (const { during, after, losesApi, warnings } of steps) {
+        for (const { during, after, losesApi, warnings, topology } of steps) {
           reached(from);
+          const [state] = evaluateScenario(indexTopology(topology), { failed: [] });
+          expect(after.api).toBe(state?.api);
+          expect(state?.etcd).toContainEqual(after.etcd);
           expect(after.etcd?.quorum).toBe(true);
           // With at most two voters, the quorum is unavoidably lost while one member moves or
           // restarts.
@@ -67,20 +70,6 @@ describe('planChange', () => {
         for (const { after } of steps) expect(after.etcd?.quorum).toBe(true);
         const kinds = steps.map(({ kind }) => kind);
         expect(kinds.indexOf('remove-dead-host')).toBeLessThanOrEqual(1);
-      }),
-    );
-  });
-
-  it('shows the state after each step', async () => {
-    const reached = countCases();
-    await fc.assert(
-      fc.property(arbitrarySoundDesign, arbitrarySoundDesign, (from, to) => {
-        for (const { after, topology } of planChange(from, to).steps) {
-          reached(from);
-          const [state] = evaluateScenario(indexTopology(topology), { failed: [] });
-          expect(after.api).toBe(state?.api);
-          expect(state?.etcd).toContainEqual(after.etcd);
-        }
       }),
     );
   });
@@ -109,6 +98,7 @@ describe('planChange', () => {
         );
         expect(planChange(from, structuredClone(from))).toMatchObject({ steps: [], obstacles: [] });
       }),
+      { numRuns: 8 },
     );
   });
 });

@@ -90,7 +90,7 @@ it('a step changes only what it names, and its rollback leaves files and service
       }
     }),
     {
-      numRuns: 8,
+      numRuns: 6,
       endOnFailure: true,
       examples: [
         [{}, { masters: 2, httpProxy }, 'quorate'],

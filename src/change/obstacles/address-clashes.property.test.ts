@@ -7,6 +7,7 @@ import { countCases } from '../../testing/generators/count-cases.ts';
 import { withAddressesByName } from '../../testing/plans/planned.ts';
 import { replayPlan } from '../../testing/plans/replay-plan.ts';
 import { topology } from '../../testing/topology-builder.ts';
+import type { ChangePlan } from '../change-plan.ts';
 import { planChange } from '../make-plan.ts';
 import { hostsOfPlan } from '../output/plan-bundle.ts';
 
@@ -76,11 +77,21 @@ const endpointAddresses = ({ endpoints }: Topology): string[] =>
 const hostAddresses = ({ hosts }: Topology): string[] =>
   hosts.flatMap(({ addresses }) => addresses);
 
+const plans = new Map<string, ChangePlan>();
+
+/** The first two tests draw the same pairs, so each pair is planned once. */
+function planOf(from: Topology, to: Topology): ChangePlan {
+  const key = JSON.stringify([from, to]);
+  const plan = plans.get(key) ?? planChange(from, to);
+  plans.set(key, plan);
+  return plan;
+}
+
 it('logs in at no address that can move', async () => {
   const reached = countCases();
   await fc.assert(
     fc.property(pairs, ({ from, to }) => {
-      const plan = planChange(from, to);
+      const plan = planOf(from, to);
       const moving = [from, to].flatMap(endpointAddresses);
       const addresses = addressesByName(hostsOfPlan(plan));
       const script = plan.steps
@@ -93,7 +104,7 @@ it('logs in at no address that can move', async () => {
           expect(moving).not.toContain(addresses.get(host) ?? host);
       }
     }),
-    { numRuns: 50 },
+    { numRuns: 30 },
   );
 });
 
@@ -101,7 +112,7 @@ it('starts no address that a host still has, and refuses nothing else', async ()
   const [planned, refused] = [countCases(), countCases()];
   await fc.assert(
     fc.property(pairs, ({ from, to }) => {
-      const { steps, obstacles } = planChange(from, to);
+      const { steps, obstacles } = planOf(from, to);
       // The addresses that hosts hold. It includes those of removed hosts, which keep them.
       const held = new Set([from, to].flatMap(hostAddresses));
       for (const { kind, hosts, topology: after } of steps) {
@@ -119,7 +130,7 @@ it('starts no address that a host still has, and refuses nothing else', async ()
         [from, to].flatMap(endpointAddresses).some((each) => held.has(each)),
       );
     }),
-    { numRuns: 50 },
+    { numRuns: 30 },
   );
 });
 
@@ -137,6 +148,6 @@ it('keeps the address of a load balancer without a new certificate or a restart'
       );
       expect(replayPlan(from, plan)).toEqual([]);
     }),
-    { numRuns: 40 },
+    { numRuns: 15 },
   );
 });

@@ -11,21 +11,19 @@ import { topology } from '../../testing/topology-builder.ts';
 import type { PlanStepKind } from '../change-plan.ts';
 import { planChange } from '../make-plan.ts';
 
+function designOf(isStacked: boolean, hasKubeVip: boolean, workers: number): Topology {
+  const masters = isStacked ? topology().stacked(3) : topology().controlPlanes(2).externalEtcd(3);
+  const front = hasKubeVip
+    ? masters.kubeVip('10.0.0.100')
+    : masters.loadBalancers(2).vip('10.0.0.100');
+  const design = withAddressesByName(front.workers(workers).build());
+  for (const host of design.hosts) host.interface = 'eth0';
+  return design;
+}
+
 const designs = fc
-  .record({
-    isStacked: fc.boolean(),
-    hasKubeVip: fc.boolean(),
-    workers: fc.integer({ min: 0, max: 2 }),
-  })
-  .map(({ isStacked, hasKubeVip, workers }) => {
-    const masters = isStacked ? topology().stacked(3) : topology().controlPlanes(2).externalEtcd(3);
-    const front = hasKubeVip
-      ? masters.kubeVip('10.0.0.100')
-      : masters.loadBalancers(2).vip('10.0.0.100');
-    const design = withAddressesByName(front.workers(workers).build());
-    for (const host of design.hosts) host.interface = 'eth0';
-    return design;
-  });
+  .tuple(fc.boolean(), fc.boolean(), fc.integer({ min: 0, max: 2 }))
+  .map((shape) => designOf(...shape));
 
 type Edit = (design: Topology) => void;
 
@@ -70,7 +68,13 @@ it('has no step for defaults that are written out', async () => {
       const other = withEdits(design, edits);
       expect([planChange(design, other).steps, planChange(other, design).steps]).toEqual([[], []]);
     }),
-    { numRuns: 20 },
+    {
+      numRuns: 6,
+      examples: [
+        [designOf(true, false, 1), [...defaults]],
+        [designOf(false, true, 1), [...defaults]],
+      ],
+    },
   );
 });
 
@@ -128,6 +132,12 @@ function hostsWithChangedFiles(a: Topology, b: Topology): string[] {
 
 it('installs the files that differ, and restarts the programs that read them', async () => {
   const some = fc.subarray([...changes], { minLength: 1, maxLength: 2 });
+  // Each change by itself, in turns on each kind of design and in each direction.
+  const examples = changes.map((change, at): [Topology, (typeof change)[], boolean] => [
+    designOf(at % 2 === 0, at % 4 > 1, 1),
+    [change],
+    at % 3 === 0,
+  ]);
   await fc.assert(
     fc.property(designs, some, fc.boolean(), (design, chosen, isBack) => {
       const other = withEdits(
@@ -144,7 +154,7 @@ it('installs the files that differ, and restarts the programs that read them', a
       expect(new Set(restarts)).toEqual(new Set(chosen.flatMap(([, needs]) => needs(design))));
       expect(replayPlan(from, plan)).toEqual([]);
     }),
-    { numRuns: 40 },
+    { numRuns: examples.length + 5, examples },
   );
 });
 

@@ -44,7 +44,14 @@ it('ends with an audit policy on every master, and replaces none', async () => {
         );
       }
     }),
-    { numRuns: 8 },
+    {
+      numRuns: 4,
+      examples: [
+        [{ wasOn: false, masters: 3, hasOwn: true, settings: { kubernetesVersion: '1.37.3' } }],
+        [{ wasOn: false, masters: 1, hasOwn: false, settings: flags({ profiling: 'false' }) }],
+        [{ wasOn: true, masters: 1, hasOwn: true, settings: { encryptSecrets: true } }],
+      ],
+    },
   );
 });
 

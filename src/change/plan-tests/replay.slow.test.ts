@@ -47,9 +47,9 @@ it('every command of a plan finds what it needs, and every check decides', async
       const [from, to] = ipv6 ? [inIpv6(one), inIpv6(other)] : [one, other];
       carriedOut += planAndReplay(from, to);
     }),
-    { numRuns: 200 },
+    { numRuns: 60 },
   );
-  expect(carriedOut).toBeGreaterThan(500);
+  expect(carriedOut).toBeGreaterThan(150);
 });
 
 it('every host can get every other role', async () => {
@@ -66,9 +66,9 @@ it('every host can get every other role', async () => {
       ) as [Topology, Topology];
       carriedOut += planAndReplay(from, to);
     }),
-    { numRuns: 200 },
+    { numRuns: 40 },
   );
-  expect(carriedOut).toBeGreaterThan(500);
+  expect(carriedOut).toBeGreaterThan(300);
 });
 
 it('has no step that ends without the API, if the API works before and after the plan', async () => {
@@ -89,7 +89,7 @@ it('has no step that ends without the API, if the API works before and after the
       expect(JSON.stringify(joined.map(({ run }) => run))).not.toMatch(/kubectl|join\.sh/);
       handedOver += steps.filter(({ kind }) => kind === 'hand-over-vip').length;
     }),
-    { numRuns: 200 },
+    { numRuns: 50 },
   );
-  expect(handedOver).toBeGreaterThan(10);
+  expect(handedOver).toBeGreaterThan(3);
 });

@@ -1,5 +1,5 @@
 import { kubeVipFile } from '../../bundle/kubernetes/kube-vip.ts';
-import { indexTopology } from '../../design/graph/topology-index.ts';
+import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { virtualIps, type VirtualIp } from '../../design/graph/virtual-ips.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { mainEtcdCluster } from '../../design/diff/match-elements.ts';
@@ -11,6 +11,7 @@ import { buildSite, urlHost, type Site, type SiteHost } from '../../design/site/
 /** A design with the hosts and certificate names that its exported files contain. */
 export interface Installed {
   readonly topology: Topology;
+  readonly index: TopologyIndex;
   readonly site: Site;
   readonly sans: readonly string[];
 }
@@ -18,7 +19,7 @@ export interface Installed {
 export function installedState(topology: Topology): Installed {
   const index = indexTopology(topology);
   const site = buildSite(index);
-  return { topology, site, sans: apiServerSans({ index, site }) };
+  return { topology, index, site, sans: apiServerSans({ index, site }) };
 }
 
 export type ReplayNeed = (isMet: boolean, what: string) => void;
@@ -228,20 +229,17 @@ export class RunningHosts {
 
 /** The addresses of one kind of VIP that a host may hold, as one text. */
 function vipAddressesOf(
-  { topology }: Installed,
+  { index }: Installed,
   at: SiteHost,
   kind: VirtualIp['kind'],
 ): string | undefined {
   const id = (kind === 'vip' ? at.loadBalancer : at.controlPlane)?.id ?? '';
-  const vips = virtualIps(indexTopology(topology)).filter(
-    (vip) => vip.kind === kind && vip.members.includes(id),
-  );
+  const vips = virtualIps(index).filter((vip) => vip.kind === kind && vip.members.includes(id));
   return vips.map(({ address }) => address).join() || undefined;
 }
 
 /** The masters behind the proxy of a node. Undefined if it has none. */
-function proxiedMasters({ topology, site }: Installed, { worker }: SiteHost): string | undefined {
-  const index = indexTopology(topology);
+function proxiedMasters({ index, site }: Installed, { worker }: SiteHost): string | undefined {
   if (worker === undefined || !runsNodeProxy(index, worker)) return undefined;
   return site.endpoint.addresses.toSorted().join();
 }

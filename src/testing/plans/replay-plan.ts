@@ -2,6 +2,7 @@ import { stoppedManifests, startMaster } from '../../bundle/procedures/restart.t
 import { addressesByName } from '../../bundle/runbook/on-script.ts';
 import { hostsOfPlan } from '../../change/output/plan-bundle.ts';
 import { canonicalIp } from '../../design/model/network/ip.ts';
+import { memoizeWeak } from '../../design/model/utils/memoize.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { ChangePlan, ChangeStep, PlanItem } from '../../change/change-plan.ts';
 import { urlHost, type Site, type SiteHost } from '../../design/site/site.ts';
@@ -80,6 +81,8 @@ class Replay {
 
   /** Host addresses by name, as in the plan's script `on`. */
   readonly #addresses: ReadonlyMap<string, string>;
+
+  readonly #apiAddressesOf = memoizeWeak(apiAddressesOf);
 
   constructor(from: Topology, goal: Topology, addresses: ReadonlyMap<string, string>) {
     this.#addresses = addresses;
@@ -183,7 +186,7 @@ class Replay {
 
   /** Whether the API of a design answers at `host:port`. */
   #apiProbeFor(topology: Topology): (server: string) => boolean {
-    const open = apiAddressesOf(topology);
+    const open = this.#apiAddressesOf(topology);
     return (server) => {
       const [, host, port] = /^(.*):(\d+)$/.exec(server) ?? [];
       const led = this.#dns
