@@ -12,6 +12,7 @@ import { sh } from '../../src/format/shell.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { unpackBundle } from './bundles.ts';
 import { configDesigns } from './designs.ts';
+import { newShapeFilter } from './shell-shapes.ts';
 import { describeWith, inNetns, programPath, runProgram } from './tools.ts';
 
 describeWith(['shellcheck'], 'the blocks in setup.sh of every design', () => {
@@ -28,24 +29,27 @@ describeWith(['shellcheck'], 'the blocks in setup.sh of every design', () => {
       ),
     );
     expect(blocks.length).toBeGreaterThan(10 * scripts.length);
-    const stdin = ['export through due one partner confirmed\n', ...new Set(blocks)].join('');
+    const stdin = [
+      'export through due one partner confirmed\n',
+      ...blocks.filter(newShapeFilter()),
+    ].join('');
     // SC1003 takes a backslash in a quoted name for a mistake.
     // What expands here and what expands there is meant so. Each design defines its functions again.
     const words = ['--shell=sh', '--exclude=SC1003,SC2016,SC2218,SC2317', '-'];
     expect(await runProgram(programPath('shellcheck'), words, { stdin })).toMatchObject({
       stdout: '',
     });
-    expect(await runProgram('sh', ['-n'], { stdin })).toMatchObject({ status: 0 });
+    expect(await runProgram('sh', ['-n'], { stdin: blocks.join('') })).toMatchObject({ status: 0 });
   });
 });
 
 describeWith(['shellcheck'], 'the runner', () => {
   it.each(['setup', 'change'] as const)('of %s.sh pleases shellcheck as one file', async (kind) => {
     const [three, five] = [stackedDesign(3), stackedDesign(5)];
-    const files = [
-      ...buildBundle(three, { language: 'en' }).files,
-      ...planBundle(checkedPlan(three, five), { from: 'a', to: 'b' }, 'en'),
-    ];
+    const files =
+      kind === 'setup'
+        ? buildBundle(three, { language: 'en' }).files
+        : planBundle(checkedPlan(three, five), { from: 'a', to: 'b' }, 'en');
     const script = files.find((file) => file.path === `${kind}.sh`)?.content ?? '';
     const stdin = [
       ...messageShellFunction(kind, 'en'),
