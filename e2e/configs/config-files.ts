@@ -3,6 +3,7 @@ import {
   chmodSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   rmSync,
   statSync,
@@ -75,16 +76,30 @@ export function unpackConfigFiles(design: Topology) {
     readme,
     type,
     printed: () => printed,
-    /** The files of the zip that a host lacks, or has with another content, mode or owner. */
-    wrongFiles: () =>
-      hosts.flatMap((at) =>
-        [...hostFilesByPath(at, files)].flatMap(([file, { content }]) => {
-          const copy = path.join(root, 'hosts', at.name, file);
-          const { mode, uid } = statSync(copy, { throwIfNoEntry: false }) ?? {};
-          const isRight = mode === 0o100644 && uid === 0 && readFileSync(copy, 'utf8') === content;
-          return isRight ? [] : at.name + file;
-        }),
-      ),
+    /** Deletes the other files of a host from the zip, because Ansible takes a second for each. */
+    keepOnly: (name: string, ...kept: string[]): void => {
+      const folder = path.join(root, 'zip/hosts', name);
+      for (const file of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+        const inZip = path.join(folder, file);
+        if (statSync(inZip).isFile() && !kept.includes(`/${file}`)) rmSync(inZip);
+      }
+    },
+    /**
+     * The files of the zip that a host lacks, or has with another content, mode or owner.
+     * @param names the hosts to look at, by default all
+     */
+    wrongFiles: (...names: string[]) =>
+      hosts
+        .filter(({ name }) => names.length === 0 || names.includes(name))
+        .flatMap((at) =>
+          [...hostFilesByPath(at, files)].flatMap(([file, { content }]) => {
+            const copy = path.join(root, 'hosts', at.name, file);
+            const { mode, uid } = statSync(copy, { throwIfNoEntry: false }) ?? {};
+            const isRight =
+              mode === 0o100644 && uid === 0 && readFileSync(copy, 'utf8') === content;
+            return isRight ? [] : at.name + file;
+          }),
+        ),
   };
 }
 
@@ -107,6 +122,10 @@ export const typedStep = (block: string, ...hosts: string[]): TypedStep => ({
   hosts,
   block,
 });
+
+/** `copy.sh` with these options and hosts. Its time grows with the number of hosts. */
+export const copyStep = (...words: string[]): TypedStep =>
+  typedStep(['sh tools/copy.sh', ...words].join(' '));
 
 export const behindPair = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
 const withKubeVip = () => topology().stacked(3).kubeVip('10.0.0.100');

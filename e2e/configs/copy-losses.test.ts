@@ -6,6 +6,7 @@ import type { Topology } from '../../src/design/model/topology.ts';
 import { readmeSteps } from '../../src/testing/outputs/readme-steps.ts';
 import {
   behindPair,
+  copyStep,
   designOf,
   designs,
   playbookStep,
@@ -21,7 +22,6 @@ const containerd = '/etc/containerd/config.toml';
 const ingress = 'frontend api\n bind *:6443\nfrontend ingress\n bind *:80,[::]:443 ssl # web\n';
 const otherCluster =
   'listen old\n bind *:6443\n server a 10.7.0.21:6443 check\n server b 10.7.0.22:6443 check\n';
-const copy = typedStep('sh tools/copy.sh');
 
 function write(file: string, text: string): void {
   mkdirSync(path.dirname(file), { recursive: true });
@@ -116,35 +116,47 @@ const cases = [
 
 describeWith(['namespaces'], 'copy.sh on a host in use', () => {
   it.each(cases)(
-    'changes no host until the operator drops %s',
+    'changes nothing until the operator drops %s',
     async (_, design, name, files, losses) => {
       const { type, printed, wrongFiles, isWhole } = hostInUse(design(), name, files);
       const all = wrongFiles();
+      const copy = copyStep(name);
       expect(await type([copy])).toBe(false);
       expect(printed()).toMatch(new RegExp(`^${name}: /\\S+ would `));
       expect(printed()).not.toContain('hunter2');
       expect([wrongFiles(), isWhole()]).toEqual([all, true]);
-      expect(await type([typedStep('sh tools/copy.sh --drop 22')])).toBe(false);
       const [advice = ''] = /sh tools\/copy\.sh --drop .*/.exec(printed()) ?? [];
-      expect(advice).toBe(`sh tools/copy.sh --drop ${losses}`);
+      expect(advice).toBe(`sh tools/copy.sh --drop ${losses} ${name}`);
       expect((await type([typedStep(advice), copy])) || printed()).toBe(true);
-      expect(wrongFiles()).toEqual([]);
+      expect(wrongFiles(name)).toEqual([]);
     },
   );
+
+  it('changes no other host either, also if the operator drops something else', async () => {
+    const hosts = hostInUse(designs['stacked etcd'](), 'lb-2', { [haproxy]: ingress });
+    const { type, printed, wrongFiles, isWhole } = hosts;
+    const all = wrongFiles();
+    expect(await type([copyStep()])).toBe(false);
+    expect(printed()).toMatch(/^lb-2: \/\S+ would [^]*sh tools\/copy\.sh --drop 443,80\n/);
+    expect(await type([copyStep('--drop 22', 'lb-1', 'lb-2')])).toBe(false);
+    expect([wrongFiles(), isWhole()]).toEqual([all, true]);
+    expect((await type([copyStep('--drop 443,80')])) || printed()).toBe(true);
+    expect(wrongFiles()).toEqual([]);
+  });
 
   it('asks nothing about a section that the new file has too', async () => {
     const { type, printed } = hostInUse(designs['stacked etcd'](), 'lb-1', { [haproxy]: ingress });
     const add = typedStep(
       `printf 'listen web\\n bind :80\\n bind :::443\\n' >>hosts/lb-1${haproxy}`,
     );
-    expect((await type([add, copy])) || printed()).toBe(true);
+    expect((await type([add, copyStep('lb-1')])) || printed()).toBe(true);
   });
 
   it('refuses a keepalived.conf that has been put back from an earlier export', async () => {
     const { type, printed, wrongFiles } = unpackConfigFiles(designs['stacked etcd']());
     const all = wrongFiles();
     const putBack = typedStep(`sed -i s/10.0.0.100/10.0.0.99/ hosts/lb-2${keepalived}`);
-    expect(await type([putBack, copy])).toBe(false);
+    expect(await type([putBack, copyStep('lb-1', 'lb-2')])).toBe(false);
     expect(printed()).toMatch(/hosts\/lb-2\S+ lacks the VIP 10\.0\.0\.100/);
     expect(wrongFiles()).toEqual(all);
   });
@@ -158,13 +170,16 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
     const { type, printed, wrongFiles, root } = hosts;
     const all = wrongFiles();
     expect((await type([typedStep('sh pki/gen-certs.sh private')])) || printed()).toBe(true);
-    expect(await type([typedStep(`sh tools/copy.sh${option}`)])).toBe(false);
+    const both = `etcd-1 ${name}`;
+    expect(await type([typedStep(`sh tools/copy.sh${option} ${both}`)])).toBe(false);
     expect(printed()).toMatch(/-2 at 10\.0\.0\.\d+: this is billing-db\.corp.*set-hostname/);
-    expect(printed()).toContain(`sh tools/copy.sh${option} --drop ${name}:billing-db.corp\n`);
+    expect(printed()).toContain(
+      `sh tools/copy.sh${option} --drop ${name}:billing-db.corp ${both}\n`,
+    );
     expect([wrongFiles(), existsSync(`${root}/hosts/etcd-1/etc/etcd`)]).toEqual([all, false]);
-    const confirmed = typedStep(`sh tools/copy.sh --drop ${name}:billing-db.corp`);
+    const confirmed = copyStep(`--drop ${name}:billing-db.corp`, name);
     expect((await type([confirmed])) || printed()).toBe(true);
-    expect(wrongFiles()).toEqual([]);
+    expect(wrongFiles(name)).toEqual([]);
   });
 
   it('stops while a master runs another Kubernetes version than the design has', async () => {
@@ -174,12 +189,12 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
     const hosts = hostInUse(design, 'master-2', { [manifest]: running('v1.36.41') });
     const { type, printed, wrongFiles, fileOn } = hosts;
     const all = wrongFiles();
-    expect(await type([copy])).toBe(false);
+    expect(await type([copyStep('master-1', 'master-2')])).toBe(false);
     expect(printed()).toMatch(/master-2: .*v1\.36\.41.*v1\.36\.4\n.*kubernetesVersion=1\.36\.41,/);
     expect(wrongFiles()).toEqual(all);
-    expect((await type([typedStep('sh tools/copy.sh --drop v1.36.41')])) || printed()).toBe(true);
+    expect((await type([copyStep('--drop v1.36.41', 'master-2')])) || printed()).toBe(true);
     write(fileOn(manifest), running('v1.36.4'));
-    expect((await type([copy])) || printed()).toBe(true);
+    expect((await type([copyStep('master-2')])) || printed()).toBe(true);
   });
 
   it.each([
@@ -188,26 +203,28 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
   ])('compares the hosts of an existing cluster with a design that has %s', async (_, edit, ok) => {
     const hosts = hostInUse(designs['stacked etcd'](), 'master-2', {});
     const { type, printed, fileOn } = hosts;
+    const copy = copyStep('master-2');
     expect((await type([copy])) || printed()).toBe(true);
     const names = fileOn('/etc/kubernetes/quorate-hosts');
     write(names, edit(readFileSync(names, 'utf8')));
     write(fileOn('/etc/kubernetes/admin.conf'), '');
     expect(await type([copy])).toBe(ok);
     expect(readFileSync(names, 'utf8').includes('worker-7')).toBe(!ok);
-    expect(/does not match the cluster[^]*--drop worker-7\n/.test(printed())).toBe(!ok);
-    expect((await type([typedStep('sh tools/copy.sh --drop worker-7')])) || printed()).toBe(true);
+    expect(/does not match the cluster[^]*--drop worker-7 master-2\n/.test(printed())).toBe(!ok);
+    expect((await type([copyStep('--drop worker-7', 'master-2')])) || printed()).toBe(true);
   });
 
   it('copies to no host while one cannot be checked', async () => {
     const { type, printed, root } = unpackConfigFiles(designs['stacked etcd']());
     writeFileSync(`${root}/hosts/worker-1`, '');
-    expect(await type([copy])).toBe(false);
+    expect(await type([copyStep('lb-1', 'worker-1')])).toBe(false);
     expect(printed()).toContain('cannot be checked: worker-1');
     expect(existsSync(`${root}/hosts/lb-1${haproxy}`)).toBe(false);
   });
 
   it('refuses a file of an earlier zip, but copies one of the operator', async () => {
     const { type, printed, root } = unpackConfigFiles(designs.RKE2());
+    const copy = copyStep('master-1');
     const left = `${root}/zip/hosts/master-1${kubeVip}`;
     write(left, '# Made by Quorate 0.13.0.\n');
     expect(await type([copy])).toBe(false);
@@ -222,10 +239,10 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
     const files = { [manifest]: '# Made by Quorate 0.13.0.\n' };
     const { type, printed, wrongFiles } = hostInUse(designs.RKE2(), 'master-2', files);
     const all = wrongFiles();
-    expect(await type([copy])).toBe(false);
+    expect(await type([copyStep('master-1', 'master-2')])).toBe(false);
     expect(printed()).toContain(`master-2: Left over: ${manifest}`);
     expect(wrongFiles()).toEqual(all);
-    expect(await type([typedStep(`rm ${manifest}`, 'master-2'), copy])).toBe(true);
+    expect(await type([typedStep(`rm ${manifest}`, 'master-2'), copyStep('master-2')])).toBe(true);
   });
 
   it('leaves an etcd alone that Quorate did not set up, if the cluster runs', async () => {
@@ -234,9 +251,13 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
     const unit = '/etc/systemd/system/etcd.service';
     const own = { [unit]: '[Service]\nExecStart=/usr/bin/etcd --data-dir /data/etcd\n' };
     const { type, printed, wrongFiles, isWhole } = hostInUse(design, 'etcd-2', own);
+    const copy = copyStep('etcd-1', 'etcd-2');
     expect((await type([copy, copy])) || printed()).toBe(true);
     expect(isWhole()).toBe(true);
-    expect(wrongFiles().toSorted()).toEqual(['etcd-2/etc/etcd/etcd.env', `etcd-2${unit}`]);
+    expect(wrongFiles('etcd-1', 'etcd-2').toSorted()).toEqual([
+      'etcd-2/etc/etcd/etcd.env',
+      `etcd-2${unit}`,
+    ]);
   });
 
   it('leaves the nodes of a running k3s alone, and gives a new one its files', async () => {
@@ -248,7 +269,7 @@ describeWith(['namespaces'], 'copy.sh on a host in use', () => {
     write(`${root}/hosts/master-1/etc/rancher/node/password`, 'x');
     // A new node, which has the files of an earlier copy.
     write(`${root}/hosts/master-3${k3s}`, '# Made by Quorate 0.13.0.\nnode-name: master-3\n');
-    expect((await type([copy])) || printed()).toBe(true);
+    expect((await type([copyStep()])) || printed()).toBe(true);
     expect(printed()).toMatch(/Leaves \S+config\.yaml alone.*quorate plan/);
     expect(isWhole()).toBe(true);
     expect(wrongFiles().toSorted()).toEqual(
@@ -267,7 +288,9 @@ describeWith(['namespaces', 'nginx'], 'copy.sh on a fresh host', () => {
     const site = '/etc/nginx/sites-available/default';
     expect(readFileSync(site, 'utf8')).toContain('listen 80');
     const { type, printed } = unpackConfigFiles(withNginx());
-    expect(await type([typedStep(`echo '# ours' >>${site}`, 'lb-2'), copy])).toBe(false);
+    expect(
+      await type([typedStep(`echo '# ours' >>${site}`, 'lb-2'), copyStep('lb-1', 'lb-2')]),
+    ).toBe(false);
     expect(printed().match(/.* would .*/g)).toEqual([
       'lb-2: /etc/nginx/nginx.conf would lose port 80',
     ]);
@@ -281,6 +304,7 @@ describeWith(['namespaces', 'containerd'], 'a host with a config of containerd',
       `containerd config default | sed 's/SystemdCgroup = false/SystemdCgroup = true/; ${edit}' >${containerd}`,
       'worker-1',
     );
+  const copy = copyStep('worker-1');
   const moveRoot = configure('s|^root = .*|root = "/data/containerd"|');
 
   it.each([
@@ -289,7 +313,7 @@ describeWith(['namespaces', 'containerd'], 'a host with a config of containerd',
   ])('gets the copy without a question if the config has %s', async (_, edit) => {
     const { type, printed, wrongFiles } = unpackConfigFiles(designs['stacked etcd']());
     expect((await type([configure(edit), copy])) || printed()).toBe(true);
-    expect(wrongFiles()).toEqual([]);
+    expect(wrongFiles('worker-1')).toEqual([]);
   });
 
   it('keeps its own settings until the operator drops them', async () => {
@@ -300,10 +324,10 @@ describeWith(['namespaces', 'containerd'], 'a host with a config of containerd',
     );
     const all = wrongFiles();
     expect(await type([moveRoot, login, copy])).toBe(false);
-    expect(printed()).toContain('sh tools/copy.sh --drop password,root\n');
+    expect(printed()).toContain('sh tools/copy.sh --drop password,root worker-1\n');
     expect(printed()).not.toContain('hunter2');
     expect(wrongFiles()).toEqual(all);
-    expect(await type([typedStep('sh tools/copy.sh --drop password,root'), copy])).toBe(true);
+    expect(await type([copyStep('--drop password,root', 'worker-1'), copy])).toBe(true);
   });
 
   it.each([
@@ -326,13 +350,16 @@ describeWith(['namespaces', 'containerd'], 'a host with a config of containerd',
 describeWith(['namespaces', 'ansible-inventory'], 'Ansible on a host in use', () => {
   it('changes no host until the operator drops the ports', async () => {
     const design = designs['stacked etcd']();
-    const { type, printed, wrongFiles, root } = hostInUse(design, 'lb-2', { [haproxy]: ingress });
+    const { type, printed, wrongFiles, root, keepOnly } = hostInUse(design, 'lb-2', {
+      [haproxy]: ingress,
+    });
+    keepOnly('lb-2', haproxy);
     const all = wrongFiles();
     expect(await type([playbookStep(root, '-l lb-1,lb-2')])).toBe(false);
     expect(printed()).toContain('would lose port 443');
     expect(wrongFiles()).toEqual(all);
     expect((await type([playbookStep(root, '-l lb-2 -e drop=443,80')])) || printed()).toBe(true);
-    expect(wrongFiles().join()).not.toContain('lb-2');
+    expect(wrongFiles()).toEqual(all.filter((file) => file !== `lb-2${haproxy}`));
   });
 
   it('changes no host while one has another name', async () => {
