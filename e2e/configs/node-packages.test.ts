@@ -1,9 +1,9 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { planWithTexts } from '../../src/testing/plans/planned.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
-import { unpackBundle } from './bundles.ts';
+import { unpackBundle, type Unpacked } from './bundles.ts';
 import { describeWith, inNetns } from './tools.ts';
 
 const design = (kubernetesVersion: string, mirror = 'old') =>
@@ -22,6 +22,7 @@ umask 022
 mkdir -m 700 $GNUPGHOME
 mkdir -p /run/bin /run/www /run/package/DEBIAN /etc/apt/keyrings
 rm -rf /etc/apt/sources.list /etc/apt/sources.list.d/* /etc/apt/apt.conf.d/* /var/lib/apt/lists/* /var/lib/dpkg/updates/*
+echo 'Acquire::Retries::Delay "false";' >/etc/apt/apt.conf.d/no-delay
 : >/var/lib/dpkg/status
 : >/var/lib/dpkg/triggers/Unincorp
 g() { gpg -q --batch --passphrase '' "$@" 2>/dev/null; }
@@ -56,6 +57,13 @@ state() { find /etc/apt /var/lib/apt /var/lib/dpkg/status -type f | sort | xargs
 
 const all = 'kubeadm kubelet kubectl';
 
+/** The bundle before the upgrade. No test changes it. */
+let unpacked: Unpacked;
+beforeAll(() => {
+  unpacked = unpackBundle(design('1.35.2'));
+});
+afterAll(() => unpacked.remove());
+
 /**
  * Runs the package commands of an upgrade to 1.36.2, on a node that trusts `key`. Returns what they
  * print, and the outcome.
@@ -68,8 +76,7 @@ async function upgrade(key: string, before: string, mirror?: string, after = '')
     .flatMap((step) => [...step.run, ...step.check])
     .flatMap((item) => ('commands' in item ? item.commands : []))
     .flatMap((line) => (line.includes('node-packages.sh') ? line.replace(/ &&$/, '') : []));
-  const { folder, remove } = unpackBundle(design('1.35.2'));
-  onTestFinished(remove);
+  const { folder } = unpacked;
   const overlay = path.join(folder, '../debian');
   for (const top of ['etc', 'var']) mkdirSync(path.join(overlay, top), { recursive: true });
   const trusted = `/etc/apt/keyrings/${key}`;
