@@ -124,25 +124,24 @@ it('writes pages whose comments are valid XML, as Confluence and EPUB need', asy
   expect(program('xmllint', ['--noout', 'pages.xml'])).toBe('');
 });
 
-it.each(['Übersicht', 'cluster(prod)', 'my cluster', 'a[1] {b} 50% #2 & c'])(
-  'writes %s.adoc so that both its PDF and its HTML have the picture',
-  async (page) => {
+it('writes AsciiDoc so that both its PDF and its HTML have the picture, whatever its name', async () => {
+  const pages = ['Übersicht', 'cluster(prod)', 'my cluster', 'a[1] {b} 50% #2 & c'];
+  const said = new Map<string, string>();
+  for (const page of pages) {
     await render('--view', 'canvas', '-o', `${page}.adoc`);
-    const { err } = await quorate([
-      'render',
-      design,
-      '--view',
-      'canvas',
-      '--ports',
-      '-o',
-      `${page}.adoc`,
-    ]);
-    const source = /<img src="([^"]+)"/.exec(program('asciidoctor', ['-o', '-', `${page}.adoc`]));
-    expect(err).toContain(`Wrote ${page}.adoc\nWrote ${decodeURIComponent(source?.[1] ?? '')}\n`);
-    program('asciidoctor-pdf', ['-o', 'page.pdf', `${page}.adoc`], { LC_ALL: 'C.UTF-8' });
-    expect(program('pdftotext', ['page.pdf', '-'])).toContain('master-1');
-  },
-);
+    const again = ['render', design, '--view', 'canvas', '--ports', '-o', `${page}.adoc`];
+    said.set(page, (await quorate(again)).err);
+  }
+  // One process for all pages, because Asciidoctor takes long to start.
+  const files = pages.map((page) => `${page}.adoc`);
+  program('asciidoctor', files, { LC_ALL: 'C.UTF-8' });
+  program('asciidoctor-pdf', files, { LC_ALL: 'C.UTF-8' });
+  for (const [page, err] of said) {
+    const [, source = ''] = /<img src="([^"]+)"/.exec(read(`${page}.html`)) ?? [];
+    expect(err).toContain(`Wrote ${page}.adoc\nWrote ${decodeURIComponent(source)}\n`);
+    expect(program('pdftotext', [`${page}.pdf`, '-']), `PDF of ${page}`).toContain('master-1');
+  }
+});
 
 it('writes “first … last” only for workers whose names are a range', async () => {
   const cardOf = async (file: string, names: readonly string[]): Promise<string> => {

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
@@ -100,13 +100,21 @@ it.each(['talos', 'k0s'] as const)(
   },
 );
 
+/** The secrets from the first run of the step. Their RSA key takes seconds, so later runs keep them. */
+let secrets: string | undefined;
+
 /** Runs the step of the README that makes and validates the configurations. It contacts no node. */
-function generate(
+async function generate(
   { folder, commands }: ReturnType<typeof unpack>,
   filled: Record<string, string> = {},
 ) {
   const script = `talosctl() { "$TALOSCTL" "$@"; }\n${commands('gen config')}`;
-  return runProgram('sh', ['-ec', script], {
+  const secretsFile = path.join(folder, 'private/secrets.yaml');
+  if (secrets !== undefined) {
+    mkdirSync(path.dirname(secretsFile), { recursive: true });
+    writeFileSync(secretsFile, secrets);
+  }
+  const result = await runProgram('sh', ['-ec', script], {
     cwd: folder,
     env: {
       DISK: '/dev/vdb',
@@ -117,6 +125,8 @@ function generate(
       TALOSCTL: programPath('talosctl'),
     },
   });
+  if (result.status === 0) secrets = read(secretsFile);
+  return result;
 }
 
 describeWith(['talosctl'], 'talosctl', () => {
