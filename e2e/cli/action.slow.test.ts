@@ -1,13 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import {
-  appendFileSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
@@ -46,25 +38,6 @@ function downloadAction(): void {
   const leftOut = new Set(['.git', ...ignored].map((name) => path.resolve(root, name)));
   leftOut.delete(root);
   cpSync(root, actionPath, { recursive: true, filter: (from) => !leftOut.has(from) });
-}
-
-/** Large packages that only the page, the tests and the checks need. */
-const notForCommandLine =
-  /codemirror|cruiser|jest|jsdom|mermaid-11|oxfmt|oxlint|playwright|radix|react|typescript|vitest/;
-
-/**
- * Lets the copy build an empty page, and install fewer packages. The action runs only the command
- * line, and `npm run build` builds the real page.
- */
-function leaveOutPage(): void {
-  writeFileSync(path.join(actionPath, 'vite.config.ts'), 'export default {};\n');
-  writeFileSync(path.join(actionPath, 'index.html'), '<!doctype html>\n');
-  const file = path.join(actionPath, 'package.json');
-  const manifest = JSON.parse(readFileSync(file, 'utf8')) as { devDependencies: object };
-  manifest.devDependencies = Object.fromEntries(
-    Object.entries(manifest.devDependencies).filter(([name]) => !notForCommandLine.test(name)),
-  );
-  writeFileSync(file, JSON.stringify(manifest));
 }
 
 /** What expressions can name, as the runner knows it. */
@@ -128,7 +101,6 @@ it('builds its archive, and checks the designs and diagrams of a repository', as
   rmSync(inFolder('repository'), { recursive: true, force: true });
   mkdirSync(inFolder('repository/my docs'), { recursive: true });
   downloadAction();
-  leaveOutPage();
   // The tag has no release yet.
   rmSync(inFolder('server'), { recursive: true, force: true });
   context.set('github.action_ref', `v${version}`).delete('github.base_ref');
@@ -199,7 +171,6 @@ it('builds its archive, and checks the designs and diagrams of a repository', as
   expect(runStep(check, { 'fail-on-worse': 'yes' }).status).toBe(2);
 
   const work = path.resolve(context.get('steps.install.outputs.quorate') ?? '', '../../..');
-  expect(existsSync(path.join(work, 'node_modules/quorate/dist/index.html'))).toBe(true);
   const archive = path.join(work, `quorate-${version}.tgz`);
   expect(runStep(install, { archive })).toMatchObject({ status: 0 });
   const release = `server/owner/quorate/releases/download/v${version}`;
