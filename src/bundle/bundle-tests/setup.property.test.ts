@@ -66,7 +66,12 @@ function designOf({ endpoint, external, family, masters, workers, sudo }: Shape)
  * Runs some steps of `setup.sh`. If one stops for a manual task (status 3), simulates that task and
  * goes on there, once for each step.
  */
-function runWithManualTasks(hosts: Hosts, from: string, to: string, isResumed = false) {
+function runWithManualTasks(
+  hosts: Hosts,
+  from: string,
+  to: string,
+  isResumed = false,
+): ReturnType<Hosts['setup']> {
   const ran = hosts.setup(['--from', from, '--to', to]);
   const last = ran.said.match(/(?<=^Step )\d+(?=:)/gm)?.at(-1) ?? from;
   if (ran.status !== 3 || (isResumed && last === from)) return ran;
