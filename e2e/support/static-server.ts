@@ -7,8 +7,8 @@ import sirv from 'sirv';
 export const DIST = path.resolve(import.meta.dirname, '../../dist');
 
 /**
- * A simple file server with the build below `prefix`. It sends the headers that docs/hosting.md
- * recommends.
+ * A simple file server with the build below `prefix`. It sends the security headers that
+ * docs/hosting.md recommends, and forbids caching.
  * @param beside other files next to the build, by path
  * @param build returns the current folder of the build. It changes after a deployment.
  */
@@ -35,7 +35,18 @@ export function serveBuildBelow(
   });
 }
 
-/** The headers from docs/hosting.md. */
+/**
+ * Lets browsers keep the files in `assets/`, as docs/hosting.md recommends. A reload or a second tab
+ * then neither fetches nor compiles them again.
+ */
+export function allowCaching(server: Server): void {
+  server.prependListener('request', ({ url }, response) => {
+    if (url?.startsWith('/assets/'))
+      response.setHeader('cache-control', 'public, max-age=31536000, immutable');
+  });
+}
+
+/** The security headers from docs/hosting.md. */
 function headersOf(name: string): Record<string, string> {
   const framed = name.endsWith('/embed.html');
   return {
