@@ -1,7 +1,15 @@
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { AxeBuilder } from '@axe-core/playwright';
 import { testIds } from '../../src/page/ui/test-ids.ts';
 import { expect } from './fixtures.ts';
 import type { DesignerPage } from './pages/designer-page.ts';
+
+/** The script of the axe that `AxeBuilder` comes with. */
+const axeScript = readFileSync(
+  createRequire(import.meta.resolve('@axe-core/playwright')).resolve('axe-core/axe.min.js'),
+  'utf8',
+);
 
 const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
@@ -27,9 +35,11 @@ export async function expectAccessible(
         .map((animation) => animation.finished.catch(() => undefined)),
     ),
   );
+  // A page gets the script once. With its default source, `AxeBuilder` sends it twice for each check.
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axeScript);
   // For a part, also check best practices. Legacy mode only affects iframes, which the page does
   // not have. Without it, axe opens another page for each check.
-  const axe = new AxeBuilder({ page })
+  const axe = new AxeBuilder({ page, axeSource: ';' })
     .setLegacyMode()
     // Leave out the thousands of passed checks.
     .options({ resultTypes: ['violations'] });

@@ -4,12 +4,14 @@ import type * as DesignComment from '../../src/picture/mermaid/design-comment.ts
 import type * as Registry from '../../src/picture/mermaid/registry.ts';
 import type * as ShortView from '../../src/picture/mermaid/short-view.ts';
 
-async function importWithVite<Module>(file: string): Promise<Module> {
+/** Returns a function that imports a file. It takes seconds, so each worker does it only once. */
+function importerOf<Module>(file: string): () => Promise<Module> {
   const path = join(import.meta.dirname, '../../src/picture/mermaid', file);
-  return (await runnerImport<Module>(path)).module;
+  let loading: Promise<Module> | undefined;
+  return () => (loading ??= runnerImport<Module>(path).then(({ module }) => module));
 }
 
 /** The views ask for the verdict, whose rules only Vite can load. Playwright alone cannot import them. */
-export const loadViews = () => importWithVite<typeof Registry>('registry.ts');
-export const loadDesignComment = () => importWithVite<typeof DesignComment>('design-comment.ts');
-export const loadPanelViews = () => importWithVite<typeof ShortView>('short-view.ts');
+export const loadViews = importerOf<typeof Registry>('registry.ts');
+export const loadDesignComment = importerOf<typeof DesignComment>('design-comment.ts');
+export const loadPanelViews = importerOf<typeof ShortView>('short-view.ts');
