@@ -273,32 +273,34 @@ export class CanvasDriver {
   }
 }
 
-function twoFrames(): Promise<void> {
-  return new Promise((resolve) => {
-    requestAnimationFrame(() => requestAnimationFrame(() => resolve()));
-  });
+interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Runs in the page. Returns the box of an element, or null if it moves or is not drawn. */
+async function boxAtRest(element: Element): Promise<Box | null> {
+  const measure = async (): Promise<Box> => {
+    // On a slow computer, a movement that has begun may not be visible yet.
+    await new Promise(requestAnimationFrame);
+    await new Promise(requestAnimationFrame);
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return { x, y, width, height };
+  };
+  const before = await measure();
+  await new Promise((resolve) => setTimeout(resolve, 40));
+  const now = await measure();
+  const isDrawn = element.getClientRects().length > 0;
+  return isDrawn && JSON.stringify(now) === JSON.stringify(before) ? now : null;
 }
 
 /** Position of an element on the page, after it has stopped moving. */
-async function box(
-  locator: Locator,
-): Promise<{ x: number; y: number; width: number; height: number }> {
-  let before = '';
-  let found: Awaited<ReturnType<Locator['boundingBox']>> = null;
-  await expect
-    .poll(
-      async () => {
-        // On a slow computer, a movement that has begun may not be visible yet.
-        await locator.page().evaluate(twoFrames);
-        found = await locator.boundingBox();
-        const now = JSON.stringify(found);
-        const still = found !== null && now === before;
-        before = now;
-        return still;
-      },
-      { message: `${locator.toString()} stands still`, intervals: [40, 40, 40, 100] },
-    )
-    .toBe(true);
-  if (found === null) throw new Error('not drawn');
-  return found;
+async function box(locator: Locator): Promise<Box> {
+  for (let tries = 0; tries < 500; tries += 1) {
+    const found = await locator.evaluate(boxAtRest);
+    if (found !== null) return found;
+  }
+  throw new Error(`${locator.toString()} does not stand still.`);
 }

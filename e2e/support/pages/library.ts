@@ -23,6 +23,12 @@ export class LibraryDriver {
     await this.root.locator(':focus').waitFor();
   }
 
+  /** Opens the dialog and clicks one of its ways to another design. */
+  async start(action: 'new-design' | 'open-file' | 'import-text'): Promise<void> {
+    await this.open();
+    await this.root.locator(`[data-action="${action}"]`).click();
+  }
+
   row(name: string): Locator {
     return this.root.getByRole('listitem', { name, exact: true });
   }
