@@ -136,7 +136,9 @@ test('? lists the shortcuts, Escape closes, the focus comes back', async ({ desi
   await expect(opener).toBeFocused();
 });
 
-test('axe finds no violations in dialogs and menus, nor on a narrow page', async ({ designer }) => {
+test('axe finds no violations in dialogs and menus, nor on a narrow page', async ({
+  unopened: designer,
+}) => {
   test.slow();
   const { page, canvas } = designer;
   const { keyboard } = page;
@@ -168,7 +170,11 @@ test('axe finds no violations in dialogs and menus, nor on a narrow page', async
 
   await page.setViewportSize({ width: 390, height: 844 });
   // Axe does not see that the canvas cuts off shapes, and takes them to cover the dock.
-  for (const _step of [1, 2, 3, 4]) await designer.runCommand('zoom-out');
+  for (const _step of [1, 2, 3, 4]) {
+    await canvas.zoom();
+    await canvas.root.getByRole('tree').press('ControlOrMeta+-');
+  }
+  await canvas.zoom();
   await expectAccessible(designer, 'narrow');
   const dock = page.getByRole('navigation', namedBy('app:dock.label'));
   for (const sheet of ['problems', 'hosts', 'mermaid', 'files'] as const) {

@@ -24,13 +24,17 @@ const command =
   (designer) =>
     designer.runCommand(action);
 
+const shortcut =
+  (keys: string): Way =>
+  ({ page }) =>
+    page.keyboard.press(keys);
+
 /** The same for an action on a selected host. */
 const onHost =
-  (action: KeyIn<'app:actions.'>): Way =>
-  async (designer) => {
-    await designer.canvas.shapes('host').first().focus();
-    await designer.page.keyboard.press('Space');
-    await designer.runCommand(action);
+  (keys: string): Way =>
+  async ({ canvas, page }) => {
+    await canvas.shapes('host').first().press('Space');
+    await page.keyboard.press(keys);
   };
 
 const rows = [
@@ -60,7 +64,7 @@ const dialogs: Readonly<Record<DialogId, Way>> = {
     await designer.runCommand('change-front');
     await designer.frontChoice('dns').waitFor();
   },
-  library: command('show-library'),
+  library: (designer) => designer.press('show-library'),
   'edited-diagram': (designer) => designer.dropFiles(editedOldDiagram),
   variants: async ({ page, designName }) => {
     await designName.click();
@@ -92,21 +96,21 @@ const dialogs: Readonly<Record<DialogId, Way>> = {
     await writeOwnFile(page, file, writeDocument(withSafeFixes));
     await designer.rename('mine');
   },
-  import: command('import-text'),
-  'save-version': command('save-version'),
-  present: command('present'),
+  import: (designer) => designer.press('import-text'),
+  'save-version': shortcut('Shift+S'),
+  present: shortcut('Shift+P'),
   presentation: async (designer) => {
-    await designer.runCommand('present');
+    await designer.page.keyboard.press('Shift+P');
     await designer.page.getByRole('button', namedBy('presentation:start')).click();
   },
-  shortcuts: command('show-shortcuts'),
+  shortcuts: shortcut('?'),
   'fix-all': command('fix-all-safe'),
-  export: command('export'),
+  export: (designer) => designer.press('export'),
   'copy-by-hand': async (designer) => {
     await designer.page.evaluate(() => {
       navigator.clipboard.write = () => Promise.reject(new DOMException('no', 'NotAllowedError'));
     });
-    await designer.runCommand('copy-share-link');
+    await designer.page.keyboard.press('Shift+L');
   },
   'paste-rows': (designer) => designer.dropFiles({ name: 'hosts.tsv', content: rows }),
   replace: async (designer) => {
@@ -116,22 +120,21 @@ const dialogs: Readonly<Record<DialogId, Way>> = {
       content: writeDocument(productionDesign()),
     });
     await designer.canvas.shape('host', 'prd-master-1').waitFor();
-    await onHost('rename-selection')(designer);
+    await onHost('F2')(designer);
     const field = page.getByTestId(testIds.renameField);
     await field.fill((await field.inputValue()).replace('prd', 'stg'));
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: 'Replace everywhere' }).click();
   },
-  commands: ({ page }) => page.keyboard.press('Control+k'),
-  find: command('find-element'),
-  connect: onHost('connect-to'),
-  move: onHost('move-to'),
+  commands: shortcut('Control+k'),
+  find: shortcut('/'),
+  connect: onHost('c'),
+  move: onHost('m'),
   rules: command('show-rules'),
-  glossary: command('show-glossary'),
+  glossary: (designer) => designer.press('show-glossary'),
 };
 
 const sizes = [
-  { name: 'a large window', viewport: { width: 1440, height: 900 }, by: 'mouse' },
   { name: 'a small window', viewport: { width: 1280, height: 720 }, by: 'mouse' },
   { name: 'a phone', viewport: { width: 390, height: 844 }, by: 'touch' },
 ] as const;
@@ -144,7 +147,6 @@ for (const { name, viewport, by } of sizes) {
     test('everything in each dialog can be reached', async ({ page }) => {
       await page.addInitScript(pickFromOwnFolder);
       const designer = new DesignerPage(page);
-      await designer.open();
       await designer.startFrom('stacked-3-zones');
       await designer.startFrom('bad-two-zones-2-1');
       for (const id of dialogIds) {

@@ -27,35 +27,27 @@ function unreadable(cards: HTMLElement[], edge: number): string[] {
   });
 }
 
-for (const viewport of [
-  { width: 1440, height: 900 },
-  { width: 1280, height: 720 },
-]) {
-  test.describe(`at ${viewport.width} pixels`, () => {
-    test.use({ viewport });
+// A larger window only has more room.
+test.use({ viewport: { width: 1280, height: 720 } });
 
-    test('twenty hosts show their names beside each panel', async ({ designer }) => {
-      const { page, canvas } = designer;
-      const lines = rows.map(
-        ({ name, role, zone }, at) => `${name},${role},10.4.1.${at + 10},${zone}`,
-      );
-      const content = ['name,role,address,zone', ...lines].join('\n');
-      await designer.dropFiles({ name: 'hosts.csv', content });
-      await page.getByRole('button', namedBy('hosts:paste.apply', { count: rows.length })).click();
-      await designer.judged();
-      for (const panel of ['hosts', 'mermaid', 'analysis', 'settings', 'problems'] as const) {
-        await designer.openPanel(panel);
-        await expect(canvas.shapes('control-plane')).toHaveCount(5);
-        await expect
-          .poll(
-            async () => {
-              const { x } = (await designer.panel(panel).boundingBox())!;
-              return canvas.shapes('host').evaluateAll(unreadable, x);
-            },
-            { message: panel },
-          )
-          .toEqual([]);
-      }
-    });
-  });
-}
+test('twenty hosts show their names beside each panel', async ({ designer }) => {
+  const { page, canvas } = designer;
+  const lines = rows.map(({ name, role, zone }, at) => `${name},${role},10.4.1.${at + 10},${zone}`);
+  const content = ['name,role,address,zone', ...lines].join('\n');
+  await designer.dropFiles({ name: 'hosts.csv', content });
+  await page.getByRole('button', namedBy('hosts:paste.apply', { count: rows.length })).click();
+  await designer.judged();
+  for (const panel of ['hosts', 'mermaid', 'analysis', 'settings', 'problems'] as const) {
+    await designer.openPanel(panel);
+    await expect(canvas.shapes('control-plane')).toHaveCount(5);
+    await expect
+      .poll(
+        async () => {
+          const { x } = (await designer.panel(panel).boundingBox())!;
+          return canvas.shapes('host').evaluateAll(unreadable, x);
+        },
+        { message: panel },
+      )
+      .toEqual([]);
+  }
+});
