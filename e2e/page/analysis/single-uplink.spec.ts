@@ -1,15 +1,11 @@
-import { writeDocument } from '../../../src/design/persistence/write-document.ts';
 import { twoRoomsWith } from '../../../src/testing/designs/remote-dependencies.ts';
 import { expect, test } from '../../support/fixtures.ts';
 
 test('a site behind a lost room is unreachable, and the repair adds a second link', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, canvas, simulation, verdict } = designer;
-  await designer.openFiles({
-    name: 'rooms.topology.json',
-    content: writeDocument(twoRoomsWith({ through: { office: 'a' } })),
-  });
+  await designer.startWith(twoRoomsWith({ through: { office: 'a' } }));
   await expect(verdict.sentence).toContainText('the only uplink from office goes through a');
 
   await simulation.begin();

@@ -2,7 +2,10 @@ import { expect, test } from '../../support/fixtures.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-test('each decision changes with two clicks, and no panel opens', async ({ designer, page }) => {
+test('each decision changes with two clicks, and no panel opens', async ({
+  unopened: designer,
+  page,
+}) => {
   const word = (hasText: string | RegExp) => designer.canvas.decisions.filter({ hasText });
   await designer.startFrom('stacked-3-zones');
   for (const [from, to] of [

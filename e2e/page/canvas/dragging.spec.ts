@@ -40,18 +40,6 @@ test('a drag from the palette shows card and slot, and its drop opens nothing', 
   await expect(inspector.root).toBeVisible();
 });
 
-test('the view stays if a card leaves its zone for free space on the right', async ({
-  unopened: designer,
-}) => {
-  const { canvas, page } = designer;
-  await designer.startFrom('stacked-3-zones');
-  const [host, other] = [canvas.shape('host', 'master-3'), canvas.shape('host', 'master-1')];
-  const before = await canvas.headOf(other);
-  await canvas.drag(host, { x: page.viewportSize()!.width - 220, y: before.y });
-  await expect(canvas.tidyUp).toBeVisible();
-  expect(await canvas.headOf(other)).toEqual(before);
-});
-
 test('a card stays on free space until it returns to its row or is tidied up', async ({
   unopened: designer,
 }) => {
@@ -151,7 +139,7 @@ test('several shapes go into another zone together', async ({ unopened: designer
   await expect(canvas.shapes('host')).toHaveCount(hosts.length + 2);
 });
 
-test('a host that is dropped on the palette or the top bar stays where it was', async ({
+test('a drop on the palette or the top bar moves no host, and one on free space keeps the view', async ({
   unopened: designer,
 }) => {
   const { page, canvas } = designer;
@@ -167,6 +155,14 @@ test('a host that is dropped on the palette or the top bar stays where it was', 
   await page.mouse.move(500, 20, { steps: 8 });
   await page.mouse.up();
   expect(await designer.topology()).toEqual(before);
+
+  await test.step('the view stays if a card leaves its zone for free space on the right', async () => {
+    const [host, other] = [canvas.shape('host', 'master-3'), canvas.shape('host', 'master-1')];
+    const head = await canvas.headOf(other);
+    await canvas.drag(host, { x: page.viewportSize()!.width - 220, y: head.y });
+    await expect(canvas.tidyUp).toBeVisible();
+    expect(await canvas.headOf(other)).toEqual(head);
+  });
 });
 
 test('a drag from next to a zone selects hosts, and moves no hidden region', async ({
@@ -174,8 +170,7 @@ test('a drag from next to a zone selects hosts, and moves no hidden region', asy
 }) => {
   const { page, canvas } = designer;
   const design = withOneRegion(templateById('stacked-3-zones')!.build());
-  await designer.startFrom('stacked-3-zones');
-  await designer.openFiles({ name: 'region.topology.json', content: JSON.stringify(design) });
+  await designer.startWith(design);
   await expect(canvas.shapes('region')).toHaveCount(1);
   const before = await designer.topology();
   await canvas.shape('host', 'worker-1').hover();

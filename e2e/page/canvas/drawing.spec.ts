@@ -50,12 +50,12 @@ test('nests locations, hosts and components by mouse', async ({ designer }) => {
 });
 
 test.describe('on a design of three zones', () => {
-  test.beforeEach(async ({ designer }) => {
+  test.beforeEach(async ({ unopened: designer }) => {
     await designer.startFrom('stacked-3-zones');
   });
 
-  test('drags a host with its contents into another zone', async ({ designer }) => {
-    const { canvas } = designer;
+  test('drags and renames hosts, and undoes each step', async ({ unopened: designer }) => {
+    const { canvas, page } = designer;
     await canvas.dragInto(canvas.shape('host', 'lb-2'), 'zone', 'zone-c');
     await expect(canvas.shape('host', 'lb-2')).toHaveAccessibleName(placedIn('zone', 'zone-c'));
     await expect(canvas.shape('load-balancer', 'lb-2')).toHaveAccessibleName(
@@ -63,38 +63,39 @@ test.describe('on a design of three zones', () => {
     );
     await designer.undoButton().click();
     await expect(canvas.shape('host', 'lb-2')).toHaveAccessibleName(placedIn('zone', 'zone-b'));
+
+    await test.step('renames in place, and names the step for undo and redo', async () => {
+      await canvas.rename(canvas.shape('host', 'worker-3'), 'gpu-1');
+      await expect(canvas.shape('host', 'gpu-1')).toBeVisible();
+      // What has the name of its host is named with it.
+      await expect(canvas.shape('worker', 'gpu-1')).toBeVisible();
+      await canvas.rename(canvas.shape('zone', 'zone-c'), 'Frankfurt 3');
+      await expect(canvas.shape('host', 'gpu-1')).toHaveAccessibleName(
+        placedIn('zone', 'Frankfurt 3'),
+      );
+
+      await canvas.select(canvas.shape('host', 'gpu-1'));
+      await page.keyboard.press('Delete');
+      await expect(canvas.shape('host', 'gpu-1')).toHaveCount(0);
+      await expect(canvas.shape('worker', 'gpu-1')).toHaveCount(0);
+      await expect(designer.undoButton(/gpu-1/)).toBeEnabled();
+
+      await page.keyboard.press('Control+z');
+      await expect(canvas.shape('worker', 'gpu-1')).toBeVisible();
+      await expect(designer.redoButton(/gpu-1/)).toBeEnabled();
+      await page.keyboard.press('Control+z');
+      await page.keyboard.press('Control+z');
+      await expect(canvas.shape('host', 'worker-3')).toHaveAccessibleName(
+        placedIn('zone', 'zone-c'),
+      );
+      await expect(designer.undoButton()).toBeDisabled();
+      for (const _step of [1, 2, 3]) await page.keyboard.press('Control+Shift+z');
+      await expect(canvas.shape('host', 'gpu-1')).toHaveCount(0);
+      await expect(designer.redoButton()).toBeDisabled();
+    });
   });
 
-  test('renames in place, and names the step for undo and redo', async ({ designer }) => {
-    const { canvas, page } = designer;
-    await canvas.rename(canvas.shape('host', 'worker-3'), 'gpu-1');
-    await expect(canvas.shape('host', 'gpu-1')).toBeVisible();
-    // What has the name of its host is named with it.
-    await expect(canvas.shape('worker', 'gpu-1')).toBeVisible();
-    await canvas.rename(canvas.shape('zone', 'zone-c'), 'Frankfurt 3');
-    await expect(canvas.shape('host', 'gpu-1')).toHaveAccessibleName(
-      placedIn('zone', 'Frankfurt 3'),
-    );
-
-    await canvas.select(canvas.shape('host', 'gpu-1'));
-    await page.keyboard.press('Delete');
-    await expect(canvas.shape('host', 'gpu-1')).toHaveCount(0);
-    await expect(canvas.shape('worker', 'gpu-1')).toHaveCount(0);
-    await expect(designer.undoButton(/gpu-1/)).toBeEnabled();
-
-    await page.keyboard.press('Control+z');
-    await expect(canvas.shape('worker', 'gpu-1')).toBeVisible();
-    await expect(designer.redoButton(/gpu-1/)).toBeEnabled();
-    await page.keyboard.press('Control+z');
-    await page.keyboard.press('Control+z');
-    await expect(canvas.shape('host', 'worker-3')).toHaveAccessibleName(placedIn('zone', 'zone-c'));
-    await expect(designer.undoButton()).toBeDisabled();
-    for (const _step of [1, 2, 3]) await page.keyboard.press('Control+Shift+z');
-    await expect(canvas.shape('host', 'gpu-1')).toHaveCount(0);
-    await expect(designer.redoButton()).toBeDisabled();
-  });
-
-  test('fits and zooms', async ({ designer }) => {
+  test('fits and zooms', async ({ unopened: designer }) => {
     const { canvas } = designer;
     const showsAll = async () =>
       (await canvas.shows(canvas.shape('zone', 'zone-a'))) &&
@@ -112,7 +113,7 @@ test.describe('on a design of three zones', () => {
     await expect.poll(() => canvas.zoom()).toBeLessThan(fitted);
   });
 
-  test('draws links, and refuses invalid ones', async ({ designer }) => {
+  test('draws links, and refuses invalid ones', async ({ unopened: designer }) => {
     const { canvas, page } = designer;
     const link = canvas.link('lb-1', 'master-3');
     await expect(link).toHaveCount(1);

@@ -2,12 +2,13 @@ import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy } from '../../support/labels.ts';
 
-test.beforeEach(async ({ designer }) => {
-  await designer.canvas.root.getByTestId(testIds.template('stacked-3-zones')).click();
-  await designer.judged();
+test.beforeEach(async ({ unopened: designer }) => {
+  await designer.startFrom('stacked-3-zones');
 });
 
-test('a drag on the empty canvas selects, and other drags move the view', async ({ designer }) => {
+test('a drag on the empty canvas selects, and other drags move the view', async ({
+  unopened: designer,
+}) => {
   const { page, canvas } = designer;
   const zone = canvas.shape('zone', 'zone-a');
   const start = await canvas.headOf(zone);
@@ -31,7 +32,9 @@ test('a drag on the empty canvas selects, and other drags move the view', async 
   expect((await canvas.headOf(zone)).y).toBeCloseTo(start.y - 40, 0);
 });
 
-test('H leads to a cell of Hosts, and a click on Worker then adds a host', async ({ designer }) => {
+test('H leads to a cell of Hosts, and a click on Worker then adds a host', async ({
+  unopened: designer,
+}) => {
   const { page, canvas } = designer;
   await page.keyboard.press('h');
   await expect(page.locator('[data-cell]:focus')).toBeVisible();
@@ -42,7 +45,7 @@ test('H leads to a cell of Hosts, and a click on Worker then adds a host', async
   await expect(canvas.shapes('host')).toHaveCount(9);
 });
 
-test('no panel covers the button that cancels a download', async ({ designer }) => {
+test('no panel covers the button that cancels a download', async ({ unopened: designer }) => {
   const { page } = designer;
   await page.evaluate(() => {
     // The job never starts, so that its progress stays.

@@ -14,14 +14,12 @@ const large = topology('large')
   .workers(415)
   .build();
 
-test.beforeEach(async ({ designer }) => {
-  await designer.openFiles({ name: 'large.topology.json', content: JSON.stringify(large) });
-  await expect(designer.designName).toHaveText('large');
-  await designer.judged();
+test.beforeEach(async ({ unopened: designer }) => {
+  await designer.startWith(large);
 });
 
 test('the workers of a zone are one stack, which is counted, typed and dragged', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas } = designer;
   await expect(canvas.shapes('host')).toHaveCount(5);
@@ -48,7 +46,7 @@ test('the workers of a zone are one stack, which is counted, typed and dragged',
   await expect(canvas.stack(40)).toBeVisible();
 });
 
-test('a stack lists its hosts in Hosts, and fails as a whole', async ({ designer }) => {
+test('a stack lists its hosts in Hosts, and fails as a whole', async ({ unopened: designer }) => {
   const { page, canvas, simulation } = designer;
   const stack = canvas.stack(139);
   const spot = await canvas.headOf(stack);

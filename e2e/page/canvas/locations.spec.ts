@@ -45,16 +45,19 @@ test('k3s with kube-vip on three hypervisors takes 10 actions', async ({ designe
   expect(hosts.map((host) => host.failureDomain)).toEqual(failureDomains.map(({ id }) => id));
 });
 
-test('with “More”, a small laptop shows the whole palette', async ({ designer, page }) => {
+test('the whole palette fits a small laptop, and works while text is selected', async ({
+  designer,
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await designer.canvas.showWholePalette();
   for (const kind of ['load-balancer', 'switch'] as const)
     await expect(designer.canvas.paletteEntry(kind)).toBeInViewport({ ratio: 1 });
-});
 
-test('a drag from the palette works while text is selected', async ({ designer, page }) => {
-  await designer.canvas.arrived();
-  await page.evaluate(() => getSelection()?.selectAllChildren(document.body));
-  await designer.canvas.dropFromPalette('rack', free);
-  await expect(designer.canvas.shapes('rack')).toHaveCount(1);
+  await test.step('a drag from the palette works while text is selected', async () => {
+    await designer.canvas.arrived();
+    await page.evaluate(() => getSelection()?.selectAllChildren(document.body));
+    await designer.canvas.dropFromPalette('rack', free);
+    await expect(designer.canvas.shapes('rack')).toHaveCount(1);
+  });
 });

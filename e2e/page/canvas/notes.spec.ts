@@ -62,7 +62,7 @@ test('writes, moves and deletes notes', async ({ unopened: designer, page }) => 
   });
 });
 
-test('shows the note that is written on a phone', async ({ designer, page }) => {
+test('shows the note that is written on a phone', async ({ unopened: designer, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await designer.startFrom('stacked-3-zones');
   await designer.canvas.showWholePalette();

@@ -21,10 +21,8 @@ const design = builder
   .kubeVip('10.0.0.100')
   .build();
 
-test.beforeEach(async ({ designer }) => {
-  await designer.openFiles({ name: 'sites.topology.json', content: JSON.stringify(design) });
-  await expect(designer.designName).toHaveText('sites');
-  await designer.judged();
+test.beforeEach(async ({ unopened: designer }) => {
+  await designer.startWith(design);
 });
 
 const edgesOf = (element: Locator): Promise<DOMRect> =>
@@ -40,7 +38,9 @@ const drawingTop = (page: Page): Promise<number> =>
     return Math.min(...shapes.map((each) => each.getBoundingClientRect().top));
   });
 
-test('no answer or badge covers the drawing, and no click moves it', async ({ designer }) => {
+test('no answer or badge covers the drawing, and no click moves it', async ({
+  unopened: designer,
+}) => {
   const { page, canvas, simulation } = designer;
   await simulation.begin();
   await simulation.headline.waitFor();
@@ -88,7 +88,9 @@ test('no answer or badge covers the drawing, and no click moves it', async ({ de
   });
 });
 
-test('an empty rack has a hint only if it can be read and followed', async ({ designer }) => {
+test('an empty rack has a hint only if it can be read and followed', async ({
+  unopened: designer,
+}) => {
   const { canvas, simulation } = designer;
   const hint = canvas.root.getByText(label('canvas:domainEmpty'));
   await expect(canvas.shape('rack', emptyRack)).toBeVisible();
@@ -101,7 +103,7 @@ test('an empty rack has a hint only if it can be read and followed', async ({ de
 });
 
 test('Hosts leaves room for the addresses, and keeps its rows after a drop', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas } = designer;
   await designer.openPanel('hosts');

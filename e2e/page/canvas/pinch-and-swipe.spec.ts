@@ -12,7 +12,10 @@ async function headOf(shape: Locator): Promise<Point> {
   return [box.x + box.width / 2, box.y + 6];
 }
 
-test('a pinch on hosts zooms, and moves no host', async ({ unopened: designer, page }) => {
+test('a pinch on hosts zooms and moves no host, and a swipe turns a slide', async ({
+  unopened: designer,
+  page,
+}) => {
   const { canvas } = designer;
   const fingers = new Fingers(page);
   await designer.startFrom('stacked-3-zones');
@@ -56,27 +59,25 @@ test('a pinch on hosts zooms, and moves no host', async ({ unopened: designer, p
   await fingers.move([first, first], [beside, [first[0], (first[1] + beside[1]) / 2]]);
   expect(await canvas.zoom()).toBeCloseTo(wide / 2, -1);
   expect(await designer.topology()).toEqual(before);
-});
 
-test('a swipe turns the slide', async ({ unopened: designer, page }) => {
-  const fingers = new Fingers(page);
-  await designer.startFrom('stacked-3-zones');
-  await designer.chooseFromMenu('present');
-  await page.getByRole('button', namedBy('presentation:start')).tap();
-  const turn = page.getByRole('navigation', namedBy('presentation:turn'));
-  await expect(turn).toHaveText(/^1\b/);
-  const [left, right, below]: [Point, Point, Point] = [
-    [300, 300],
-    [600, 300],
-    [520, 500],
-  ];
-  await fingers.move([right, left]);
-  await expect(turn).toHaveText(/^2\b/);
-  await fingers.move([right, left]);
-  await expect(turn).toHaveText(/^3\b/);
-  // Neither a move downwards nor a pinch is a swipe.
-  await fingers.move([right, below]);
-  await fingers.move([left, [400, 300]], [right, [500, 300]]);
-  await fingers.move([left, right]);
-  await expect(turn).toHaveText(/^2\b/);
+  await test.step('a swipe turns the slide', async () => {
+    await designer.chooseFromMenu('present');
+    await page.getByRole('button', namedBy('presentation:start')).tap();
+    const turn = page.getByRole('navigation', namedBy('presentation:turn'));
+    await expect(turn).toHaveText(/^1\b/);
+    const [west, east, below]: [Point, Point, Point] = [
+      [300, 300],
+      [600, 300],
+      [520, 500],
+    ];
+    await fingers.move([east, west]);
+    await expect(turn).toHaveText(/^2\b/);
+    await fingers.move([east, west]);
+    await expect(turn).toHaveText(/^3\b/);
+    // Neither a move downwards nor a pinch is a swipe.
+    await fingers.move([east, below]);
+    await fingers.move([west, [400, 300]], [east, [500, 300]]);
+    await fingers.move([west, east]);
+    await expect(turn).toHaveText(/^2\b/);
+  });
 });

@@ -1,7 +1,7 @@
 import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expect, test } from '../../support/fixtures.ts';
 
-test('adds, renames, edits and deletes services', async ({ designer, page }) => {
+test('adds, renames, edits and deletes services', async ({ unopened: designer, page }) => {
   const { canvas, inspector } = designer;
   const { keyboard } = page;
   const name = async (text: string): Promise<void> => {

@@ -64,8 +64,7 @@ test('zoomed out, a note stays readable and the name of the region stays whole',
 }) => {
   const { canvas } = designer;
   const design = withOneRegion(templateById('stacked-3-zones')!.build());
-  await designer.startFrom('stacked-3-zones');
-  await designer.openFiles({ name: 'region.topology.json', content: JSON.stringify(design) });
+  await designer.startWith(design);
   await expect(canvas.shapes('region')).toHaveCount(1);
   await canvas.dropOnHost('note', 'master-1');
   await page.keyboard.insertText('On loan until May');

@@ -5,13 +5,13 @@ import { expect, test } from '../../support/fixtures.ts';
 test.use({ viewport: { width: 1280, height: 720 } });
 
 test('selecting keeps the view, and typing changes only the name that is meant', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, canvas, inspector } = designer;
   const design = neutralSketch('rack', ['r1', 'r2', 'r3', 'r4', 'r5', 'r6', 'r7'], 7, 0);
   design.metadata.name = 'shop';
   for (const [at, host] of design.hosts.entries()) host.name = `cp${at + 1}.shop.lan`;
-  await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design) });
+  await designer.startWith(design);
   const card = (name: string) => canvas.shape('host', `${name}.shop.lan`);
 
   for (const besideHosts of [false, true]) {

@@ -2,7 +2,7 @@ import { layerNames } from '../../../src/picture/words.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { partOfLabel, wholeLabel } from '../../support/labels.ts';
 
-test('etcd moves at once, as one step, and deleted hosts are named', async ({
+test('the inspector changes a whole layer in one step, and names deleted hosts', async ({
   unopened: designer,
 }) => {
   const { canvas, inspector, verdict } = designer;
@@ -24,6 +24,16 @@ test('etcd moves at once, as one step, and deleted hosts are named', async ({
   await designer.undoButton().click();
   expect(await designer.topology()).toEqual(before);
   await expect(designer.undoButton()).toBeDisabled();
+
+  await test.step('the software of one load balancer is that of the row, without a new warning', async () => {
+    await canvas.select(canvas.shape('load-balancer', 'lb-1'));
+    await inspector.choose('load-balancer.software', { value: 'nginx' });
+    const { components } = await designer.topology();
+    expect(components.filter(({ kind }) => kind === 'load-balancer')).toMatchObject([
+      { software: 'nginx', healthCheck: 'tcp' },
+      { software: 'nginx', healthCheck: 'tcp' },
+    ]);
+  });
 });
 
 test('the name of a layer selects it, and a command changes it', async ({ unopened: designer }) => {
@@ -38,18 +48,4 @@ test('the name of a layer selects it, and a command changes it', async ({ unopen
   await expect(canvas.shapes('control-plane')).toHaveCount(3);
   await expect(canvas.shapes('load-balancer')).toHaveCount(2);
   await expect(designer.undoButton(/3/)).toBeEnabled();
-});
-
-test('the software of one load balancer is that of the row, without a new warning', async ({
-  unopened: designer,
-}) => {
-  const { canvas, inspector } = designer;
-  await designer.startFrom('stacked-3-zones');
-  await canvas.select(canvas.shape('load-balancer', 'lb-1'));
-  await inspector.choose('load-balancer.software', { value: 'nginx' });
-  const { components } = await designer.topology();
-  expect(components.filter(({ kind }) => kind === 'load-balancer')).toMatchObject([
-    { software: 'nginx', healthCheck: 'tcp' },
-    { software: 'nginx', healthCheck: 'tcp' },
-  ]);
 });

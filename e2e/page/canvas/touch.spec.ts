@@ -98,7 +98,9 @@ test('the inspector is a sheet that can be dragged and flicked', async ({ design
   expect(small).toEqual([]);
 });
 
-test('a link opens read only, answers taps, and is saved only as a copy', async ({ designer }) => {
+test('a link opens read only, answers taps, and is saved only as a copy', async ({
+  unopened: designer,
+}) => {
   const { page, canvas, simulation } = designer;
   const dock = page.getByRole('navigation', namedBy('app:dock.label'));
   const { word } = linkToTemplate('stacked-3-zones');

@@ -78,8 +78,10 @@ for (const hand of ['mouse', 'finger'] as const) {
   });
 }
 
-test('roles in a selection stay on their hosts', async ({ unopened: designer }) => {
-  const { page, canvas } = designer;
+test('roles in a selection stay on their hosts, and a bar acts for its role', async ({
+  unopened: designer,
+}) => {
+  const { page, canvas, simulation } = designer;
   await designer.startFrom('stacked-3-zones');
   const member = canvas.shape('etcd', 'master-1');
   const count = await canvas.shapes('host').count();
@@ -100,30 +102,29 @@ test('roles in a selection stay on their hosts', async ({ unopened: designer }) 
     await expect(canvas.shape('host', name)).toHaveAccessibleName(placedIn('zone', 'zone-c'));
   await expect(member).toHaveAccessibleName(placedIn('zone', 'zone-a'));
   await expect(canvas.shapes('host')).toHaveCount(count);
-});
+  await canvas.deselect();
 
-test('a bar has its own menu, and renames its host', async ({ unopened: designer }) => {
-  const { page, canvas, simulation } = designer;
-  await designer.startFrom('stacked-3-zones');
-  await expect(canvas.shape('etcd', 'master-1')).toHaveText('etcd');
-  await canvas.rename(canvas.shape('etcd', 'master-1'), 'alpha');
-  await expect(canvas.shape('host', 'alpha')).toBeFocused();
+  await test.step('a bar has its own menu, and renames its host', async () => {
+    await expect(canvas.shape('etcd', 'master-1')).toHaveText('etcd');
+    await canvas.rename(canvas.shape('etcd', 'master-1'), 'alpha');
+    await expect(canvas.shape('host', 'alpha')).toBeFocused();
 
-  await canvas.select(canvas.shape('etcd', 'alpha'));
-  await page.keyboard.press('F2');
-  await expect(page.getByTestId(testIds.renameField)).toHaveValue('alpha');
-  await page.keyboard.press('Escape');
-  await expect(canvas.shape('host', 'alpha')).toBeFocused();
-  await canvas.select(canvas.shape('etcd', 'alpha'));
-  await page.keyboard.type('fra1\n');
-  const member = canvas.shape('etcd', 'fra1');
+    await canvas.select(canvas.shape('etcd', 'alpha'));
+    await page.keyboard.press('F2');
+    await expect(page.getByTestId(testIds.renameField)).toHaveValue('alpha');
+    await page.keyboard.press('Escape');
+    await expect(canvas.shape('host', 'alpha')).toBeFocused();
+    await canvas.select(canvas.shape('etcd', 'alpha'));
+    await page.keyboard.type('fra1\n');
+    const renamed = canvas.shape('etcd', 'fra1');
 
-  await page.mouse.click(...(await pointOn(designer, member)), { button: 'right' });
-  await page.getByRole('menuitem', { name: 'What if etcd on fra1 fails?' }).click();
-  await expect(member).toHaveAccessibleName(/failed/);
-  await simulation.select(member);
-  await expect(member).toHaveAttribute('aria-selected', 'true');
-  await expect(gripOf(member)).toBeHidden();
+    await page.mouse.click(...(await pointOn(designer, renamed)), { button: 'right' });
+    await page.getByRole('menuitem', { name: 'What if etcd on fra1 fails?' }).click();
+    await expect(renamed).toHaveAccessibleName(/failed/);
+    await simulation.select(renamed);
+    await expect(renamed).toHaveAttribute('aria-selected', 'true');
+    await expect(gripOf(renamed)).toBeHidden();
+  });
 });
 
 test.describe('on a phone', () => {

@@ -1,4 +1,3 @@
-import { writeDocument } from '../../../src/design/persistence/write-document.ts';
 import { topology } from '../../../src/testing/topology-builder.ts';
 import { expect, test } from '../../support/fixtures.ts';
 
@@ -12,10 +11,12 @@ const design = topology()
     Object.assign(zones[2]!, { through: 'zone-a', ownLines: undefined });
   })
   .build();
-const file = { name: 'sites.topology.json', content: writeDocument(design) };
 
-test('a zone with a single uplink keeps its whole label', async ({ designer }) => {
-  await designer.openFiles(file);
+test('a zone keeps its whole label with a single uplink, and shows its subnet', async ({
+  unopened: designer,
+}) => {
+  const { canvas, inspector } = designer;
+  await designer.startWith(design);
   const zone = designer.canvas.shape('zone', 'Bremen');
   await expect(zone).toContainText('via Hamburg');
   expect(await designer.canvas.zoom()).toBeLessThan(80);
@@ -23,15 +24,13 @@ test('a zone with a single uplink keeps its whole label', async ({ designer }) =
     const label = zone.getByText(text, { exact: true });
     expect(await label.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
   }
-});
 
-test('typing over the subnet of a zone moves its hosts in one undo step', async ({ designer }) => {
-  const { canvas, inspector } = designer;
-  await designer.openFiles(file);
-  await canvas.select(canvas.shape('zone', 'Hannover'));
-  await inspector.enter(inspector.text('subnet.label'), '10.7.0.0/24');
-  await expect(canvas.shape('zone', 'Hannover')).toContainText('10.7.0.0/24');
-  await expect(canvas.shape('zone', 'Hamburg')).toContainText('10.0.0.0/24');
-  await designer.undoButton(/Move 3 addresses/).click();
-  await expect(canvas.shape('zone', 'Hannover')).toContainText('10.0.0.0/24');
+  await test.step('typing over the subnet of a zone moves its hosts in one undo step', async () => {
+    await canvas.select(canvas.shape('zone', 'Hannover'));
+    await inspector.enter(inspector.text('subnet.label'), '10.7.0.0/24');
+    await expect(canvas.shape('zone', 'Hannover')).toContainText('10.7.0.0/24');
+    await expect(canvas.shape('zone', 'Hamburg')).toContainText('10.0.0.0/24');
+    await designer.undoButton(/Move 3 addresses/).click();
+    await expect(canvas.shape('zone', 'Hannover')).toContainText('10.0.0.0/24');
+  });
 });

@@ -5,8 +5,10 @@ import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy, partOfLabel, startingWith } from '../../support/labels.ts';
 
-test('the command palette runs actions by keyboard, in either language', async ({ designer }) => {
-  const { page, canvas } = designer;
+test('the command palette runs actions and finds settings by keyboard, in either language', async ({
+  designer,
+}) => {
+  const { page, canvas, inspector } = designer;
   await page.keyboard.press('Control+k');
   const palette = page.getByTestId(testIds.commandPalette);
   const field = palette.getByRole('combobox', namedBy('command-palette:commands.title'));
@@ -44,6 +46,19 @@ test('the command palette runs actions by keyboard, in either language', async (
   await expect(page.getByRole('dialog', namedBy('app:shortcuts.title'))).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(designer.designName).toBeFocused();
+
+  await test.step('a setting is found by its name, and its field has the focus', async () => {
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('dns name');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('textbox', { name: 'DNS name of the API' })).toBeFocused();
+    // In a section that is closed at first.
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('host dns');
+    await page.keyboard.press('Enter');
+    await expect(inspector.text('network.dnsServers')).toBeFocused();
+    await expect(inspector.text('network.dnsServers')).toBeInViewport();
+  });
 });
 
 test('elements are found by name, address, role and problem', async ({ unopened: designer }) => {
@@ -75,20 +90,6 @@ test('elements are found by name, address, role and problem', async ({ unopened:
   await palette.getByRole('option').first().click();
   await expect(inspector.title).toHaveText('zone-a');
   await expect(canvas.shape('zone', 'zone-a')).toBeFocused();
-});
-
-test('a setting is found by its name, and its field has the focus', async ({ designer }) => {
-  const { page, inspector } = designer;
-  await page.keyboard.press('Control+k');
-  await page.keyboard.type('dns name');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('textbox', { name: 'DNS name of the API' })).toBeFocused();
-  // In a section that is closed at first.
-  await page.keyboard.press('Control+k');
-  await page.keyboard.type('host dns');
-  await page.keyboard.press('Enter');
-  await expect(inspector.text('network.dnsServers')).toBeFocused();
-  await expect(inspector.text('network.dnsServers')).toBeInViewport();
 });
 
 test('a choice and a rule are found, and open their place', async ({ unopened: designer }) => {

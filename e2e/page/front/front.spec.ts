@@ -43,7 +43,7 @@ test('AWS in three named zones is green after eight actions, and its zip has Ter
 });
 
 test('the keyboard previews fronts beside the chooser, and reaches their switches', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, canvas, inspector } = designer;
   const press = async (...keys: string[]): Promise<void> => {

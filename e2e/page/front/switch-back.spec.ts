@@ -25,12 +25,15 @@ const valuesOf = ({ cluster, hosts, components, endpoints }: Topology) => [
   ),
 ];
 
-test.beforeEach(async ({ designer }) => {
-  await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design) });
+test.beforeEach(async ({ unopened: designer }) => {
+  await designer.startWith(design);
   await word(designer, 'External etcd').waitFor();
 });
 
-test('each chooser returns to an option after an edit and a reload', async ({ designer, page }) => {
+test('each chooser returns to an option after an edit and a reload', async ({
+  unopened: designer,
+  page,
+}) => {
   const first = await designer.topology();
   await word(designer, 'External etcd').click();
   await expect(option(page, 'Stacked on')).toHaveAccessibleDescription(
@@ -63,25 +66,33 @@ test('each chooser returns to an option after an edit and a reload', async ({ de
   expect(valuesOf(last)).toEqual(valuesOf(first));
 });
 
-test('an option shows first that it makes the verdict red', async ({ designer, page }) => {
+test('an option shows first that it makes the verdict red, and another one can be taken back', async ({
+  unopened: designer,
+  page,
+}) => {
   await word(designer, 'On premises').click();
   await expect(option(page, 'AWS')).toHaveAccessibleDescription(/VIP/);
   await expect(option(page, 'On premises')).toHaveAccessibleDescription('');
+  await page.keyboard.press('Escape');
+  await expect(word(designer, 'On premises')).toBeFocused();
+
+  await test.step('the load balancers move onto the masters and off again', async () => {
+    const first = await designer.topology();
+    await word(designer, 'VIP').click();
+    await expect(designer.frontChoice('onMasters')).toContainText('NGINX and keepalived on the');
+    await designer.frontChoice('onMasters').click();
+    await expect(designer.canvas.shape('host', 'lb-1')).toHaveCount(0);
+    await page.getByTitle('How do clients reach the API?').click();
+    await expect(designer.frontChoice('onMasters')).toContainText('Current');
+    await designer.frontChoice('pair').click();
+    expect(await designer.topology()).toEqual(first);
+  });
 });
 
-test('the load balancers move onto the masters and off again', async ({ designer, page }) => {
-  const first = await designer.topology();
-  await word(designer, 'VIP').click();
-  await expect(designer.frontChoice('onMasters')).toContainText('NGINX and keepalived on the');
-  await designer.frontChoice('onMasters').click();
-  await expect(designer.canvas.shape('host', 'lb-1')).toHaveCount(0);
-  await page.getByTitle('How do clients reach the API?').click();
-  await expect(designer.frontChoice('onMasters')).toContainText('Current');
-  await designer.frontChoice('pair').click();
-  expect(await designer.topology()).toEqual(first);
-});
-
-test('a switch is stored as its own undo step, without a pause', async ({ designer, page }) => {
+test('a switch is stored as its own undo step, without a pause', async ({
+  unopened: designer,
+  page,
+}) => {
   await word(designer, 'kubeadm').click();
   await option(page, 'kubeasz').waitFor();
   // Every edit now follows the last one at once, and the timer for quick edits never ends.

@@ -2,10 +2,10 @@ import { topology } from '../../../src/testing/topology-builder.ts';
 import { expect, test } from '../../support/fixtures.ts';
 
 test('the row of a DNS endpoint has its name, marked while it is missing or an example', async ({
-  designer,
+  unopened: designer,
 }) => {
   const design = topology('shop').cluster({ endpoint: '' }).stacked(3).dnsName(['m1', 'm2', 'm3']);
-  await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design.build()) });
+  await designer.startWith(design.build());
   await designer.openPanel('hosts');
   const row = designer
     .panel('hosts')

@@ -3,7 +3,7 @@ import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
 
 test('a finished design moves to another network, and its addresses lead to their cells', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, canvas } = designer;
   const { keyboard } = page;
@@ -12,7 +12,7 @@ test('a finished design moves to another network, and its addresses lead to thei
     .stacked(3)
     .loadBalancers(2)
     .vip('10.0.0.100');
-  await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design.build()) });
+  await designer.startWith(design.build());
   const vip = canvas.shape('vip', 'vip');
   await vip.getByText('k8s.shop.lan').dblclick();
   await expect(designer.hostsCell('DNS name of the API')).toBeFocused();
@@ -45,7 +45,7 @@ test('a finished design moves to another network, and its addresses lead to thei
 });
 
 test('Hosts lists the networks that the host subnets lack, and one action confirms each', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, canvas } = designer;
   const design = topology()
@@ -54,7 +54,7 @@ test('Hosts lists the networks that the host subnets lack, and one action confir
     .with(({ hosts }) => {
       for (const [at, host] of hosts.entries()) host.addresses = [`10.${at + 1}.0.11`];
     });
-  await designer.openFiles({ name: 'a.topology.json', content: JSON.stringify(design.build()) });
+  await designer.startWith(design.build());
   await canvas.root.getByText('10.1.0.11').first().dblclick();
   await expect(designer.hostsCell('Address of master-1')).toBeFocused();
   await designer.hostsCell('Network 10.1.0.0/24').fill('10.1.0.0/26');

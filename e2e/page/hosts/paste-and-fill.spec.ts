@@ -74,6 +74,28 @@ test('a hosts file that is pasted twice is listed once, with guessed roles', asy
   await field.press('Control+v');
   await expect(field).toHaveValue(once);
   await expect(page.getByRole('dialog')).toContainText(label('hosts:paste.byName'));
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+
+  await test.step('any text with addresses opens the dialog, and Apply waits for a location', async () => {
+    await page.evaluate(() => navigator.clipboard.writeText('ash is at (10.0.0.1)'));
+    await designer.canvas.root.click({ position: { x: 5, y: 5 } });
+    await page.keyboard.press('Control+v');
+    const dialog = page.getByRole('dialog');
+    const rows = ['nuc1', 'nuc1', 'nuc2'].map(
+      (node, at) => `s${at},master+etcd,10.0.0.1${at},${node}`,
+    );
+    await dialog
+      .getByRole('textbox', namedBy('hosts:paste.text'))
+      .fill(['Name,Role,IP,Node', ...rows, 'api,kube-vip,10.0.0.9,'].join('\n'));
+    await dialog.getByRole('radio', namedBy('hosts:listUse.replace')).click();
+    const apply = dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 4 }));
+    await expect(apply).toBeDisabled();
+    await dialog.getByRole('combobox', namedBy('hosts:paste.fields.hypervisor')).first().click();
+    await page.getByRole('option', { name: 'Node', exact: true }).click();
+    await apply.click();
+    await expect(page.getByText('Fails if nuc1 is lost').first()).toBeVisible();
+  });
 });
 
 test('a thousand hosts get their addresses, and only the rows in view are drawn', async ({
@@ -132,7 +154,7 @@ test('a long address hides the note of a VIP wholly, instead of cutting it', asy
 });
 
 test('the line leads on after IPv6 addresses, and to the cell of a duplicate', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, verdict } = designer;
   const hosts = designer.panel('hosts');
@@ -150,30 +172,6 @@ test('the line leads on after IPv6 addresses, and to the cell of a duplicate', a
   await page.keyboard.press('Enter');
   await verdict.root.getByRole('button', { name: 'Fix the value' }).click();
   await expect(hosts.locator(':focus')).toHaveAttribute('aria-invalid', 'true');
-});
-
-test('any text with addresses opens the dialog, and Apply waits for a location', async ({
-  unopened: designer,
-}) => {
-  const { page } = designer;
-  await designer.startFrom('stacked');
-  await page.evaluate(() => navigator.clipboard.writeText('ash is at (10.0.0.1)'));
-  await designer.canvas.root.click({ position: { x: 5, y: 5 } });
-  await page.keyboard.press('Control+v');
-  const dialog = page.getByRole('dialog');
-  const rows = ['nuc1', 'nuc1', 'nuc2'].map(
-    (node, at) => `s${at},master+etcd,10.0.0.1${at},${node}`,
-  );
-  await dialog
-    .getByRole('textbox', namedBy('hosts:paste.text'))
-    .fill(['Name,Role,IP,Node', ...rows, 'api,kube-vip,10.0.0.9,'].join('\n'));
-  await dialog.getByRole('radio', namedBy('hosts:listUse.replace')).click();
-  const apply = dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 4 }));
-  await expect(apply).toBeDisabled();
-  await dialog.getByRole('combobox', namedBy('hosts:paste.fields.hypervisor')).first().click();
-  await page.getByRole('option', { name: 'Node', exact: true }).click();
-  await apply.click();
-  await expect(page.getByText('Fails if nuc1 is lost').first()).toBeVisible();
 });
 
 test('three answers make a list in another language right', async ({ unopened: designer }) => {

@@ -1,5 +1,6 @@
 import { settingsIn } from '../../../src/design/model/properties/setting-fields.ts';
 import { translateLabel } from '../../../src/design/model/properties/registry.ts';
+import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label } from '../../support/labels.ts';
 import { bytesOf } from '../../support/pages/designer-page.ts';
@@ -82,12 +83,13 @@ test('the cluster of a bank takes at most 30 actions to a zip without examples',
 
 test('the command palette leads to every setting', async ({ unopened: designer }) => {
   const { page } = designer;
+  const palette = page.getByTestId(testIds.commandPalette);
   await designer.startFrom('stacked-3-zones');
   for (const { property } of settingsIn(await designer.topology())) {
     const name = translateLabel(property.label, 'en');
     await page.keyboard.press('Control+k');
-    await page.keyboard.type(name);
-    await page
+    await palette.getByRole('combobox').fill(name);
+    await palette
       .getByRole('option')
       .filter({ has: page.getByText(name, { exact: true }) })
       .first()

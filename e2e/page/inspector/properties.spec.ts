@@ -10,8 +10,10 @@ test.beforeEach(async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
 });
 
-test('an invalid address is refused, and a host can have two', async ({ unopened: designer }) => {
-  const { canvas, inspector } = designer;
+test('an invalid address is refused, a host can have two, and hosts share their hardware', async ({
+  unopened: designer,
+}) => {
+  const { canvas, inspector, page, problems } = designer;
   await canvas.select(canvas.shape('host', 'master-1'));
   await expect(inspector.title).toHaveText('master-1');
   const addresses = inspector.text('host.addresses');
@@ -24,6 +26,31 @@ test('an invalid address is refused, and a host can have two', async ({ unopened
   await expect(addresses).not.toHaveAttribute('aria-invalid', 'true');
   const host = (await designer.topology()).hosts.find(({ name }) => name === 'master-1');
   expect(host?.addresses).toEqual(['10.0.0.21', '2001:db8::11']);
+
+  await test.step('the hardware of several hosts is set once, and reported as too small', async () => {
+    await page.keyboard.down('Shift');
+    await canvas.select(canvas.shape('host', 'master-2'));
+    await page.keyboard.up('Shift');
+    await expect(inspector.root).toContainText(partOfLabel('inspector:several', { count: 2 }));
+    await inspector.section('hardware').click();
+    await inspector.enter(inspector.number('host.cpus'), '1');
+    await inspector.choose('host.disk', { value: 'ssd' });
+    await designer.openPanel('problems');
+    await expect(problems.of('sizing/master-min')).toHaveCount(2);
+    await canvas.select(canvas.shape('host', 'master-2'));
+    await expect(inspector.number('host.cpus')).toHaveAccessibleDescription(reportedBy(masterMin));
+    await inspector.enter(inspector.number('host.cpus'), '4');
+    await designer.openPanel('problems');
+    await expect(problems.of('sizing/master-min')).toHaveCount(1);
+    const { hosts } = await designer.topology();
+    const said = hosts.flatMap(({ name, cpus, disk }) =>
+      cpus === undefined ? [] : { name, cpus, disk },
+    );
+    expect(said).toEqual([
+      { name: 'master-1', cpus: 1, disk: 'ssd' },
+      { name: 'master-2', cpus: 4, disk: 'ssd' },
+    ]);
+  });
 });
 
 test('an invalid port is refused, equal priorities are reported, and a VIP has its own properties', async ({
@@ -168,35 +195,6 @@ test('several selected hosts move together, and an etcd member can be a learner'
   await expect(designer.undoButton()).toBeEnabled();
   await designer.undoButton().click();
   await expect(verdict.survives('host')).toBeVisible();
-});
-
-test('the hardware of several hosts is set once, and reported as too small', async ({
-  unopened: designer,
-}) => {
-  const { canvas, inspector, page, problems } = designer;
-  await canvas.select(canvas.shape('host', 'master-1'));
-  await page.keyboard.down('Shift');
-  await canvas.select(canvas.shape('host', 'master-2'));
-  await page.keyboard.up('Shift');
-  await expect(inspector.root).toContainText(partOfLabel('inspector:several', { count: 2 }));
-  await inspector.section('hardware').click();
-  await inspector.enter(inspector.number('host.cpus'), '1');
-  await inspector.choose('host.disk', { value: 'ssd' });
-  await designer.openPanel('problems');
-  await expect(problems.of('sizing/master-min')).toHaveCount(2);
-  await canvas.select(canvas.shape('host', 'master-2'));
-  await expect(inspector.number('host.cpus')).toHaveAccessibleDescription(reportedBy(masterMin));
-  await inspector.enter(inspector.number('host.cpus'), '4');
-  await designer.openPanel('problems');
-  await expect(problems.of('sizing/master-min')).toHaveCount(1);
-  const { hosts } = await designer.topology();
-  const said = hosts.flatMap(({ name, cpus, disk }) =>
-    cpus === undefined ? [] : { name, cpus, disk },
-  );
-  expect(said).toEqual([
-    { name: 'master-1', cpus: 1, disk: 'ssd' },
-    { name: 'master-2', cpus: 4, disk: 'ssd' },
-  ]);
 });
 
 test('flags, feature gates and versions of the control plane are set and checked', async ({

@@ -1,15 +1,11 @@
-import { writeDocument } from '../../../src/design/persistence/write-document.ts';
 import { twoRoomsAndOffice } from '../../../src/testing/designs/two-rooms.ts';
 import { expect, test } from '../../support/fixtures.ts';
 
 test('an array and an uplink are entered in the inspector, and fail with their room', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, canvas, inspector, simulation, verdict } = designer;
-  await designer.openFiles({
-    name: 'rooms.topology.json',
-    content: writeDocument(twoRoomsAndOffice([1])),
-  });
+  await designer.startWith(twoRoomsAndOffice([1]));
   await expect(verdict.sentence).toContainText('there are independent links');
   await page.getByRole('button', { name: 'Answer…' }).click();
   await page.getByRole('menuitem', { name: 'Independent links' }).click();

@@ -22,11 +22,10 @@ const said = (text: Message | undefined): string =>
   renderMessage(text ?? { text: { en: '' } }, 'en');
 
 test('an open question is answered beside the problems, and returns after undo', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page } = designer;
-  await designer.openFiles({ name: 'two.topology.json', content: JSON.stringify(design) });
-  await designer.judged();
+  await designer.startWith(design);
   await designer.openPanel('problems');
   const questions = page.getByRole('region', namedBy('problems:questions'));
   const question = questionOf(indexTopology(design), { fact: 'subnet', element: 'vip' });
@@ -43,7 +42,7 @@ test('an open question is answered beside the problems, and returns after undo',
   await expect(questions).toContainText(said(question?.text));
 });
 
-test('masters without a zone are placed one after the other', async ({ designer }) => {
+test('masters without a zone are placed one after the other', async ({ unopened: designer }) => {
   const { page } = designer;
   const open = topology()
     .zones(2)
@@ -52,8 +51,7 @@ test('masters without a zone are placed one after the other', async ({ designer 
     .oneSegment()
     .with(({ hosts }) => hosts.slice(1).forEach((host) => delete host.failureDomain))
     .build();
-  await designer.openFiles({ name: 'open.topology.json', content: JSON.stringify(open) });
-  await designer.judged();
+  await designer.startWith(open);
   const line = page.getByRole('region', namedBy('verdict:label'));
   await designer.verdict.choose('In zone-b');
   await expect(line).toContainText('master-3');

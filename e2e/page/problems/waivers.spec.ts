@@ -28,15 +28,12 @@ const broken = topology('broken')
   .build();
 
 async function open(designer: DesignerPage, design: Topology): Promise<void> {
-  const name = `${design.metadata.name}.topology.json`;
-  await designer.openFiles({ name, content: JSON.stringify(design) });
-  await expect(designer.designName).toHaveAttribute('data-stored-name', design.metadata.name);
-  await designer.judged();
+  await designer.startWith(design);
   await designer.openPanel('problems');
 }
 
 test('a problem is waived with a reason, no longer counts, and returns after undo', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, inspector, page, problems, verdict } = designer;
   await open(designer, broken);
@@ -84,7 +81,9 @@ test('a problem is waived with a reason, no longer counts, and returns after und
   expect(await readmeOf(designer)).not.toContain('nightly');
 });
 
-test('a phone shows the waived problems below “No problems found”', async ({ designer }) => {
+test('a phone shows the waived problems below “No problems found”', async ({
+  unopened: designer,
+}) => {
   const { page } = designer;
   const design = bankDesign();
   const waivers = [
@@ -104,7 +103,7 @@ async function readmeOf(designer: DesignerPage): Promise<string> {
 }
 
 test('the severity of a whole rule is changed, and an unused waiver is reported', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, problems } = designer;
   const design = structuredClone(broken);
@@ -138,7 +137,9 @@ test('the severity of a whole rule is changed, and an unused waiver is reported'
   ).toHaveCount(2);
 });
 
-test('all safe fixes are previewed, applied and undone as one step', async ({ designer }) => {
+test('all safe fixes are previewed, applied and undone as one step', async ({
+  unopened: designer,
+}) => {
   const { page, problems } = designer;
   await open(designer, broken);
   const before = await designer.saveFile();
@@ -178,7 +179,7 @@ test('all safe fixes are previewed, applied and undone as one step', async ({ de
 });
 
 test('the list works by keyboard, also for fixes and waivers, and keeps its focus', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, problems } = designer;
   await open(designer, broken);
@@ -221,7 +222,7 @@ test('the list works by keyboard, also for fixes and waivers, and keeps its focu
   ).toBeFocused();
 });
 
-test('groups and filters stay while other panels are looked at', async ({ designer }) => {
+test('groups and filters stay while other panels are looked at', async ({ unopened: designer }) => {
   const { page, problems } = designer;
   // Only a long list has filters.
   const twins = Array.from({ length: 30 }, (_, at) => ({

@@ -16,10 +16,10 @@ const design = topology('shop')
   .build();
 
 test('a witness stays an etcd-only host, from its problem and from the verdict line', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { problems, verdict } = designer;
-  await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design) });
+  await designer.startWith(design);
   await designer.openPanel('problems');
   const problem = problems.of(rule);
   await expect(problem).toContainText('etcd member “witness”');

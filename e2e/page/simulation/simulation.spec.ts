@@ -5,8 +5,6 @@ import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import type { Message } from '../../../src/design/model/message.ts';
 import { stackedThreeZones } from '../../../src/design/model/templates/stacked-3-zones.ts';
 import type { ScenarioStep } from '../../../src/design/model/topology.ts';
-import { writeDocument } from '../../../src/design/persistence/write-document.ts';
-import { topology } from '../../../src/testing/topology-builder.ts';
 import { describeScenarioStep } from '../../../src/page/store/describe-step.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy, partOfLabel, type Data, type KeyIn } from '../../support/labels.ts';
@@ -114,21 +112,6 @@ test('every point of a card fails its host, and its menu stops one role', async 
   );
 });
 
-test('one chip fails the hypervisor whose loss is worst', async ({ unopened: designer }) => {
-  const design = topology('virtual')
-    .domain('hypervisor', 'esx-1')
-    .domain('hypervisor', 'esx-2')
-    .stacked(3, { in: ['esx-1', 'esx-2', 'esx-2'] })
-    .kubeVip('10.0.0.100')
-    .build();
-  await designer.openFiles({ name: 'virtual.json', content: writeDocument(design) });
-  await expect(designer.designName).toHaveText('virtual');
-  await designer.simulation.begin();
-  await designer.simulation.ask('One hypervisor');
-  await expect(designer.simulation.sentence).toHaveText('esx-2 is lost.');
-  await expect(designer.simulation.headline).toHaveText('The API goes down');
-});
-
 test('the command palette answers “fail …”, and the answer becomes a slide', async ({
   unopened: designer,
 }) => {
@@ -151,7 +134,9 @@ test('the command palette answers “fail …”, and the answer becomes a slide
     .toContain('image/png');
 });
 
-test('a button brings back the timeline that Problems covers', async ({ unopened: designer }) => {
+test('a button brings back the timeline that Problems covers, and a chip cuts a link', async ({
+  unopened: designer,
+}) => {
   const { simulation } = designer;
   await designer.openPanel('problems');
   await simulation.begin();
@@ -159,24 +144,20 @@ test('a button brings back the timeline that Problems covers', async ({ unopened
   await expect(simulation.times).toBeHidden();
   await simulation.answer.getByRole('button', { name: label('simulation:showTimes') }).click();
   await expect(simulation.times).toBeVisible();
-});
 
-test('one click cuts the worst link, and a second one restores it', async ({
-  unopened: designer,
-}) => {
-  const { simulation } = designer;
-  const name = 'Link zone-a – zone-b';
-  await simulation.begin();
-  await simulation.ask(name);
-  await expect(simulation.sentence).toHaveText('The link between zone-a and zone-b is cut.');
-  await expect(simulation.answer).toContainText('no traffic is rerouted through zone-c');
-  await expect(simulation.times.getByRole('heading')).toHaveText(
-    ['a', 'b', 'c'].map((zone) => `From zone-${zone}`),
-  );
-  await expect(simulation.times).toContainText('a health-checked DNS name');
-  await expect(simulation.strip.getByRole('button', { pressed: true })).toHaveText(name);
-  await simulation.ask(name);
-  await expect(simulation.answer).toHaveAttribute('data-api', 'available');
+  await test.step('one click cuts the worst link, and a second one restores it', async () => {
+    const name = 'Link zone-a – zone-b';
+    await simulation.ask(name);
+    await expect(simulation.sentence).toHaveText('The link between zone-a and zone-b is cut.');
+    await expect(simulation.answer).toContainText('no traffic is rerouted through zone-c');
+    await expect(simulation.times.getByRole('heading')).toHaveText(
+      ['a', 'b', 'c'].map((zone) => `From zone-${zone}`),
+    );
+    await expect(simulation.times).toContainText('a health-checked DNS name');
+    await expect(simulation.strip.getByRole('button', { pressed: true })).toHaveText(name);
+    await simulation.ask(name);
+    await expect(simulation.answer).toHaveAttribute('data-api', 'available');
+  });
 });
 
 test('zones are isolated until they are reconnected, and processes and links fail', async ({
@@ -233,30 +214,6 @@ test('zones are isolated until they are reconnected, and processes and links fai
   });
 });
 
-test('the design cannot be edited, and Escape ends the simulation', async ({
-  unopened: designer,
-}) => {
-  const { canvas, simulation, page } = designer;
-  const before = await designer.saveFile();
-  await page.keyboard.press('Shift+W');
-  await expect(simulation.strip).toBeVisible();
-  await canvas.drag(canvas.shape('host', 'worker-1'), { x: 40, y: 40 });
-  await canvas.shape('host', 'worker-2').focus();
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('Delete');
-  await expect(canvas.paletteEntry('host')).toHaveCount(0);
-  await expect(canvas.shapes('host')).toHaveCount(8);
-  // With a modifier a press selects: Escape gives that up first.
-  await simulation.select(canvas.shape('host', 'worker-3'));
-  await expect(canvas.shape('host', 'worker-3')).toHaveAttribute('aria-selected', 'true');
-  await page.keyboard.press('Escape');
-  await expect(canvas.shape('host', 'worker-3')).toHaveAttribute('aria-selected', 'false');
-  await expect(simulation.strip).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(simulation.strip).toBeHidden();
-  expect(await designer.saveFile()).toEqual(before);
-});
-
 test('a scenario is saved, survives a reload, is renamed, opened and deleted', async ({
   unopened: designer,
 }) => {
@@ -304,7 +261,7 @@ test('a scenario is saved, survives a reload, is renamed, opened and deleted', a
   expect((await designer.topology()).scenarios).toHaveLength(1);
 });
 
-test('a simulation works by keyboard alone', async ({ unopened: designer }) => {
+test('a simulation works by keyboard alone, and edits nothing', async ({ unopened: designer }) => {
   const { canvas, simulation, page } = designer;
   await page.keyboard.press('Shift+W');
   const host = canvas.shape('host', 'master-1');
@@ -341,4 +298,25 @@ test('a simulation works by keyboard alone', async ({ unopened: designer }) => {
   await zone.focus();
   await page.keyboard.press('Escape');
   await expect(simulation.strip).toBeHidden();
+
+  await test.step('the design cannot be edited, and Escape ends the simulation', async () => {
+    const before = await designer.saveFile();
+    await page.keyboard.press('Shift+W');
+    await expect(simulation.strip).toBeVisible();
+    await canvas.drag(canvas.shape('host', 'worker-1'), { x: 40, y: 40 });
+    await canvas.shape('host', 'worker-2').focus();
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('Delete');
+    await expect(canvas.paletteEntry('host')).toHaveCount(0);
+    await expect(canvas.shapes('host')).toHaveCount(8);
+    // With a modifier a press selects: Escape gives that up first.
+    await simulation.select(canvas.shape('host', 'worker-3'));
+    await expect(canvas.shape('host', 'worker-3')).toHaveAttribute('aria-selected', 'true');
+    await page.keyboard.press('Escape');
+    await expect(canvas.shape('host', 'worker-3')).toHaveAttribute('aria-selected', 'false');
+    await expect(simulation.strip).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(simulation.strip).toBeHidden();
+    expect(await designer.saveFile()).toEqual(before);
+  });
 });

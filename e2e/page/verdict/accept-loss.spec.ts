@@ -5,7 +5,9 @@ import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy } from '../../support/labels.ts';
 
-test('two masters in two rooms end without colour after two choices', async ({ designer }) => {
+test('two masters in two rooms end without colour after two choices', async ({
+  unopened: designer,
+}) => {
   const { page, verdict } = designer;
   const sentence = page.getByTestId(testIds.verdictSentence);
   const design = topology('rooms')
@@ -14,10 +16,7 @@ test('two masters in two rooms end without colour after two choices', async ({ d
     .loadBalancers(2)
     .vip('10.0.0.100')
     .oneSegment();
-  await designer.openFiles({
-    name: 'rooms.topology.json',
-    content: JSON.stringify(design.build()),
-  });
+  await designer.startWith(design.build());
   await expect(verdict.root.getByTestId(testIds.step)).toHaveText(/with 1 new zone$/);
   await verdict.choose(/^Expand to 3 masters(?!,)/);
   await expect(verdict.fails('zone-a')).toBeVisible();
@@ -34,14 +33,13 @@ test('two masters in two rooms end without colour after two choices', async ({ d
 });
 
 test('Problems accepts the loss of a lab, keeps the reason, and withdraws it', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page } = designer;
   const sentence = page.getByTestId(testIds.verdictSentence);
   const accepted = page.getByRole('region', namedBy('problems:accepted.title'));
   const design = topology('lab').stacked(1).workers(1).build();
-  await designer.openFiles({ name: 'lab.topology.json', content: JSON.stringify(design) });
-  await designer.judged();
+  await designer.startWith(design);
   await designer.openPanel('problems');
   await page.getByRole('button', { name: 'Accept the risk of losing master-1' }).last().click();
   await expect(sentence).toHaveText('Fails if master-1 is lost (risk accepted)');
@@ -57,7 +55,9 @@ test('Problems accepts the loss of a lab, keeps the reason, and withdraws it', a
   expect((await designer.topology()).checks).toMatchObject({ profile: 'production', waivers: [] });
 });
 
-test('a repair by a drag ends the acceptance, and one Undo restores it', async ({ designer }) => {
+test('a repair by a drag ends the acceptance, and one Undo restores it', async ({
+  unopened: designer,
+}) => {
   const { page, canvas, verdict } = designer;
   const design = topology('rooms')
     .zones(2)
@@ -74,7 +74,7 @@ test('a repair by a drag ends the acceptance, and one Undo restores it', async (
         reason: 'Old',
       }),
     );
-  await designer.openFiles({ name: 'r.topology.json', content: JSON.stringify(design.build()) });
+  await designer.startWith(design.build());
   await expect(verdict.sentence).toContainText('(risk accepted)');
   await canvas.dragInto(canvas.shape('host', 'master-3'), 'zone', 'zone-c');
   await expect(designer.toasts).toHaveText([/the risk of losing zone-a is no longer accepted/]);

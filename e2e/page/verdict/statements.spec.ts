@@ -1,14 +1,9 @@
-import { topology, type TopologyBuilder } from '../../../src/testing/topology-builder.ts';
+import { topology } from '../../../src/testing/topology-builder.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
 
-const fileOf = (design: TopologyBuilder) => ({
-  name: 'shop.topology.json',
-  content: JSON.stringify(design.build()),
-});
-
 test('Settings says that a cluster runs, and its switch makes it a planned one', async ({
-  designer,
+  unopened: designer,
   page,
 }) => {
   const running = topology('shop')
@@ -17,7 +12,7 @@ test('Settings says that a cluster runs, and its switch makes it a planned one',
     .with(({ checks }) =>
       Object.assign(checks, { running: true, unknown: [{ fact: 'pod-network' }] }),
     );
-  await designer.openFiles(fileOf(running));
+  await designer.startWith(running.build());
   await designer.canvas.decisions.filter({ hasText: /^Kubernetes 1\./ }).click();
   await expect(page.getByText('This design is treated as an existing cluster.')).toBeVisible();
   await expect(page.getByText('Assumed, not imported')).toHaveCount(1);
@@ -27,7 +22,7 @@ test('Settings says that a cluster runs, and its switch makes it a planned one',
 });
 
 test('Hosts asks about a lone address, until the user says that it is right', async ({
-  designer,
+  unopened: designer,
   page,
 }) => {
   const mistyped = topology('shop')
@@ -35,7 +30,7 @@ test('Hosts asks about a lone address, until the user says that it is right', as
     .loadBalancers(2)
     .vip('10.0.0.100')
     .with(({ hosts }) => (hosts[2]!.addresses = ['10.9.0.13']));
-  await designer.openFiles(fileOf(mistyped));
+  await designer.startWith(mistyped.build());
   await designer.canvas.shape('vip', 'vip').getByText('10.0.0.100:6443').dblclick();
   const question = page.locator('[data-panel=hosts]').getByText('The address 10.9.0.13 of');
   await expect(question).toBeVisible();
@@ -45,12 +40,15 @@ test('Hosts asks about a lone address, until the user says that it is right', as
   await expect(designer.hostsCell('Address of master-3')).toBeFocused();
 });
 
-test('a missed goal and the command palette lead to the goal', async ({ designer, page }) => {
+test('a missed goal and the command palette lead to the goal', async ({
+  unopened: designer,
+  page,
+}) => {
   const spread = topology('shop').zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100');
   spread.oneSegment().with(({ checks }) => {
     checks.goal = { hosts: 2, zones: 0, hostToo: false };
   });
-  await designer.openFiles(fileOf(spread));
+  await designer.startWith(spread.build());
   const goal = page.getByRole('combobox', { name: 'Must survive' });
   await designer.verdict.sentence.click();
   await page.getByRole('button', { name: 'Edit goal in Settings' }).click();

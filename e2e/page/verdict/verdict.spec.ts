@@ -1,5 +1,6 @@
 import { withOneRegion } from '../../../src/testing/designs/one-region.ts';
 import { topology } from '../../../src/testing/topology-builder.ts';
+import { designOfTemplate } from '../../support/pages/designer-page.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy, partOfLabel, wholeLabel } from '../../support/labels.ts';
 
@@ -9,9 +10,7 @@ test('the verdict names the larger of two zones, and changes after a fix', async
   unopened: designer,
 }) => {
   const { verdict, canvas, inspector } = designer;
-  await designer.startFrom(twoZones);
-  const design = withOneRegion(await designer.topology());
-  await designer.openFiles({ name: 'region.topology.json', content: JSON.stringify(design) });
+  await designer.startWith(withOneRegion(designOfTemplate(twoZones)));
   await expect(canvas.shapes('region')).toHaveCount(1);
   await expect(verdict.fails('zone-a')).toBeVisible();
   await verdict.sentence.click();
@@ -119,15 +118,16 @@ test('a fix previews its changes, also to the files, and is one step', async ({
   expect(await designer.saveFile()).toEqual(before);
 });
 
-test('a design that has all parts but does not work offers the fix', async ({ designer }) => {
+test('a design that has all parts but does not work offers the fix', async ({
+  unopened: designer,
+}) => {
   const { verdict } = designer;
   const design = topology('stopped')
     .stacked(3)
     .loadBalancers(2)
     .vip('10.0.0.100', { virtualRouterId: 0 })
     .build();
-  await designer.openFiles({ name: 'a.topology.json', content: JSON.stringify(design) });
-  await expect(designer.designName).toHaveText('stopped');
+  await designer.startWith(design);
   await verdict.root
     .getByRole('button', { name: partOfLabel({ en: 'Use virtual router ID {id}' }) })
     .click();
@@ -149,7 +149,7 @@ test('neither Problems nor Files moves the design or changes the zoom', async ({
 });
 
 test('lost requests are amber in the line and in What if, until the button ends them', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { verdict, canvas, simulation } = designer;
   const faults = [{ kind: 'masters-unchecked', place: 'haproxy.cfg:9' } as const];
@@ -159,7 +159,7 @@ test('lost requests are amber in the line and in What if, until the button ends 
     .loadBalancers(2, { faults })
     .vip('10.0.0.100')
     .oneSegment();
-  await designer.openFiles({ name: 'a.topology.json', content: JSON.stringify(design.build()) });
+  await designer.startWith(design.build());
   await expect(verdict.sentence).toHaveAttribute('data-colour', 'amber');
   await simulation.begin();
   await simulation.ask('zone-c');
@@ -172,7 +172,7 @@ test('lost requests are amber in the line and in What if, until the button ends 
 });
 
 test('a long verdict is never cut, and a repair gets its button back in a wider window', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, verdict } = designer;
   const design = topology()
@@ -182,7 +182,7 @@ test('a long verdict is never cut, and a repair gets its button back in a wider 
     .vip('10.0.0.100')
     .build();
   for (const host of design.hosts) host.name = `shop-prod-${host.name}`;
-  await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design) });
+  await designer.startWith(design);
   await expect(verdict.sentence).toContainText('shop-prod-lb-2');
   const hiddenPixels = async (): Promise<number> => {
     const canvasTop = (await designer.canvas.root.boundingBox())?.y ?? 0;
