@@ -126,7 +126,7 @@ test.describe('on a server for others', () => {
   test.use({ provoked: /^left the origin: https:\/\/quorate\.example\// });
 
   test('the embed code works on another site, as frame and as component', async ({
-    designer,
+    unopened: designer,
     browser,
     baseURL,
   }) => {

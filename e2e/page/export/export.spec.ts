@@ -1,8 +1,9 @@
 import { decodeShareLink } from '../../../src/design/share/decode-share-link.ts';
+import type { Topology } from '../../../src/design/model/topology.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy } from '../../support/labels.ts';
-import { bytesOf, DesignerPage } from '../../support/pages/designer-page.ts';
+import { bytesOf, DesignerPage, designOfTemplate } from '../../support/pages/designer-page.ts';
 import { ExportDriver } from '../../support/pages/export-dialog.ts';
 
 const hostile = '<script>alert(1)</script>';
@@ -26,7 +27,7 @@ async function exported(designer: DesignerPage): Promise<ExportDriver> {
 const copied = (designer: DesignerPage): Promise<string> =>
   designer.page.evaluate(() => navigator.clipboard.readText());
 
-test('a picture shows what was chosen, and is copied', async ({ designer }) => {
+test('a picture shows what was chosen, and is copied', async ({ unopened: designer }) => {
   const dialog = await exported(designer);
   expect(await dialog.svg()).toContain('10.0.0.29');
   await expectAccessible(designer, 'export', '[role=dialog]');
@@ -39,9 +40,16 @@ test('a picture shows what was chosen, and is copied', async ({ designer }) => {
       (await navigator.clipboard.read()).flatMap(({ types }) => types),
     );
   await expect.poll(kinds).toEqual(['image/png']);
+
+  await test.step('a picture has no design, and says how to make one that opens', async () => {
+    const content = await bytesOf(await dialog.download('picture', 'PNG'));
+    await designer.page.keyboard.press('Escape');
+    await designer.openFiles({ name: 'a.png', content });
+    await expect(designer.toast(label('export:picture.carry'))).toBeVisible();
+  });
 });
 
-test('Mermaid is the text of its panel, and documents are folded away', async ({
+test('Mermaid is the text of its panel, and a page for Word is in a fold', async ({
   unopened: designer,
 }) => {
   await designer.startFrom('stacked-3-zones');
@@ -56,7 +64,28 @@ test('Mermaid is the text of its panel, and documents are folded away', async ({
   await expect(dialog.button('document')).toBeHidden();
   await dialog.showMore();
   await expectAccessible(designer, 'all exports', '[role=dialog]');
+
+  await test.step('More copies a page for Word, with its picture and tables', async () => {
+    await dialog.button('page').click();
+    await expect(designer.toast('Confluence')).toBeVisible();
+    const html = await formatted(designer);
+    expect(html).toMatch(
+      /Survives the loss of any one host or zone[^]*<img[^]*What if[^]*Machines[^]*Network[^]*10250[^]*Open problems/,
+    );
+    expect(html).not.toContain('href=');
+    const png = Buffer.from(/base64,([^"]+)/.exec(html)?.[1] ?? '', 'base64');
+    expect(png.readUInt32BE(16)).toBeGreaterThanOrEqual(1400);
+    expect(await copied(designer)).toMatch(/^# Three masters/);
+  });
 });
+
+/** A template named `shop`, with this address for master-2. */
+function shopWith(address: string): Topology {
+  const design = designOfTemplate('stacked-3-zones');
+  design.metadata.name = 'shop';
+  design.hosts.find(({ name }) => name === 'master-2')!.addresses = [address];
+  return design;
+}
 
 for (const [kind, address, warning] of [
   ['a draft', '10.0.0.22', 'files:next.draft'],
@@ -66,12 +95,7 @@ for (const [kind, address, warning] of [
     unopened: designer,
   }) => {
     const { files, page } = designer;
-    await designer.startFrom('stacked-3-zones');
-    const { text } = await designer.saveFile();
-    const content = text.replace('"10.0.0.22"', `"${address}"`).replace('stacked-3-zones', 'shop');
-    await designer.press('new-design');
-    await designer.openFiles({ name: 'shop.topology.json', content });
-    await expect(designer.designName).toHaveText('shop');
+    await designer.startWith(shopWith(address));
     await designer.openPanel('files');
     const state = await files.state.innerText();
     const ofFiles = await bytesOf(await files.downloadZip());
@@ -100,12 +124,7 @@ for (const viewport of [
     unopened: designer,
   }) => {
     const { page } = designer;
-    await designer.startFrom('stacked-3-zones');
-    const { text } = await designer.saveFile();
-    await designer.press('new-design');
-    const content = text.replace('"10.0.0.22"', '"10.0.0.999"').replace('stacked-3-zones', 'shop');
-    await designer.openFiles({ name: 'shop.topology.json', content });
-    await expect(designer.designName).toHaveText('shop');
+    await designer.startWith(shopWith('10.0.0.999'));
     await page.setViewportSize(viewport);
     // Records the layout after every change of the dialog, and so also before the zip has loaded.
     const layouts = await page.evaluateHandle(() => {
@@ -131,41 +150,8 @@ for (const viewport of [
     expect(await layouts.evaluate((seen) => [...seen])).toHaveLength(1);
   });
 
-test('a picture has no design, and says how to make one that opens', async ({ designer }) => {
-  const dialog = await exported(designer);
-  const content = await bytesOf(await dialog.download('picture', 'PNG'));
-  await designer.page.keyboard.press('Escape');
-  await designer.openFiles({ name: 'a.png', content });
-  await expect(designer.toast(label('export:picture.carry'))).toBeVisible();
-});
-
-test('on request, every picture and page opens again as the same design', async ({ designer }) => {
-  const dialog = await exported(designer);
-  await dialog.includeDesign();
-  const files: { name: string; content: Buffer }[] = [];
-  for (const format of ['SVG', 'PNG', 'PDF', 'draw.io', 'HTML']) {
-    const download = await dialog.download(format === 'HTML' ? 'document' : 'picture', format);
-    files.push({ name: download.suggestedFilename(), content: await bytesOf(download) });
-  }
-  expect(files.map(({ name }) => name)).toEqual(
-    ['svg', 'png', 'pdf', 'drawio', 'html'].map(
-      (format) => `Three-masters-in-three-zones.${format}`,
-    ),
-  );
-  await designer.page.keyboard.press('Escape');
-  const before = await designer.saveFile();
-  for (const file of files) {
-    expect(file.content.toString('latin1')).not.toMatch(/<script|\son\w+=/i);
-    await designer.press('new-design');
-    await expect(designer.canvas.shapes('host')).toHaveCount(0);
-    await designer.openFiles(file);
-    await expect(designer.canvas.shapes('host')).not.toHaveCount(0);
-    expect(await designer.saveFile(), file.name).toEqual(before);
-  }
-});
-
-test('a document is the page with its picture, and the firewall table is CSV', async ({
-  designer,
+test('documents and tables are downloaded, and on request carry the design', async ({
+  unopened: designer,
 }) => {
   const dialog = await exported(designer);
   const page = await dialog.download('document');
@@ -183,6 +169,30 @@ test('a document is the page with its picture, and the firewall table is CSV', a
   await designer.page.getByRole('option', { name: 'Machine list' }).click();
   await dialog.root.getByRole('button', namedBy('export:table.copy')).click();
   await expect.poll(() => copied(designer)).toMatch(/^Role,Hosts,Addresses,/);
+
+  await test.step('on request, every picture and page opens again as the same design', async () => {
+    await dialog.includeDesign();
+    const files: { name: string; content: Buffer }[] = [];
+    for (const format of ['SVG', 'PNG', 'PDF', 'draw.io', 'HTML']) {
+      const download = await dialog.download(format === 'HTML' ? 'document' : 'picture', format);
+      files.push({ name: download.suggestedFilename(), content: await bytesOf(download) });
+    }
+    expect(files.map(({ name }) => name)).toEqual(
+      ['svg', 'png', 'pdf', 'drawio', 'html'].map(
+        (format) => `Three-masters-in-three-zones.${format}`,
+      ),
+    );
+    await designer.page.keyboard.press('Escape');
+    const before = await designer.saveFile();
+    for (const file of files) {
+      expect(file.content.toString('latin1')).not.toMatch(/<script|\son\w+=/i);
+      await designer.press('new-design');
+      await expect(designer.canvas.shapes('host')).toHaveCount(0);
+      await designer.openFiles(file);
+      await expect(designer.canvas.shapes('host')).not.toHaveCount(0);
+      expect(await designer.saveFile(), file.name).toEqual(before);
+    }
+  });
 });
 
 /** The formatted text on the clipboard. */
@@ -193,23 +203,6 @@ const formatted = (designer: DesignerPage): Promise<string> =>
       ? (await item.getType('text/html')).text()
       : '';
   });
-
-test('More copies a page for Word, with its picture and tables', async ({ unopened: designer }) => {
-  await designer.startFrom('stacked-3-zones');
-  await designer.press('export');
-  const dialog = new ExportDriver(designer.page);
-  await dialog.showMore();
-  await dialog.button('page').click();
-  await expect(designer.toast('Confluence')).toBeVisible();
-  const html = await formatted(designer);
-  expect(html).toMatch(
-    /Survives the loss of any one host or zone[^]*<img[^]*What if[^]*Machines[^]*Network[^]*10250[^]*Open problems/,
-  );
-  expect(html).not.toContain('href=');
-  const png = Buffer.from(/base64,([^"]+)/.exec(html)?.[1] ?? '', 'base64');
-  expect(png.readUInt32BE(16)).toBeGreaterThanOrEqual(1400);
-  expect(await copied(designer)).toMatch(/^# Three masters/);
-});
 
 test.describe('on a server for others', () => {
   test.use({ provoked: /^left the origin: http:\/\/plain-http\.test\// });

@@ -34,7 +34,7 @@ test('three masters with kube-vip become a zip for k3s in two more actions', asy
 });
 
 test('Files and Export name the keys that the files would change in an imported cluster', async ({
-  designer,
+  unopened: designer,
 }) => {
   const design = topology()
     .cluster({ installer: 'rke2' })
@@ -43,7 +43,7 @@ test('Files and Export name the keys that the files would change in an imported 
     .vip('10.0.0.100')
     .build();
   design.checks = { ...design.checks, running: true, changedKeys: ['profile', 'token', 'server'] };
-  await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design) });
+  await designer.startWith(design);
   const warning = /these keys in your current configs: .*profile/;
 
   await designer.openPanel('files');

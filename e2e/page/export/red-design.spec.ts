@@ -5,11 +5,10 @@ import { expect, test } from '../../support/fixtures.ts';
 const choicesName = { name: 'Repair the design or accept the risk' };
 
 test('Export accepts the risk of a single master by keyboard, and undoes that', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page } = designer;
   await designer.startFrom('single-master');
-  await designer.judged();
   await page.getByRole('button', { name: 'Export', exact: true }).click();
   const dialog = page.getByRole('dialog');
   const choices = dialog.getByRole('group', choicesName);
@@ -29,10 +28,11 @@ test('Export accepts the risk of a single master by keyboard, and undoes that', 
 });
 
 for (const panel of ['files', 'hosts'] as const) {
-  test(`the ${panel} panel offers the repair next to the download`, async ({ designer }) => {
+  test(`the ${panel} panel offers the repair next to the download`, async ({
+    unopened: designer,
+  }) => {
     const { page } = designer;
     await designer.startFrom('single-master');
-    await designer.judged();
     await designer.openPanel(panel);
     const buttons = page.getByRole('group', choicesName).getByRole('button');
     await expect(buttons).toHaveText([/3 masters/, 'Accept the risk']);

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { receivedTexts } from '../../../src/page/app/opening/receive-design.ts';
 import { decodeShareLink } from '../../../src/design/share/decode-share-link.ts';
 import { encodedDesignInLink } from '../../../src/design/share/design-in-link.ts';
+import { LibraryDriver } from '../../support/pages/library.ts';
 import { expect, test, withoutFileAccess } from '../../support/fixtures.ts';
 import { label, namedBy, partOfLabel } from '../../support/labels.ts';
 import { DesignerPage } from '../../support/pages/designer-page.ts';
@@ -27,8 +28,7 @@ test('a link opens the same design in another browser, without any server', asyn
   browser,
   baseURL,
 }) => {
-  await designer.startFrom('stacked-3-zones');
-  await designer.rename('共享 "prod"');
+  await designer.startFrom('stacked-3-zones', '共享 "prod"');
   const before = await designer.topology();
   const link = await copyLink(designer);
   expect(link.startsWith(`${baseURL}#quorate1:`)).toBe(true);
@@ -77,8 +77,10 @@ test('a link does not change the previous design', async ({ unopened: designer }
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
 });
 
-test('opening a link twice gives the same copy', async ({ unopened: designer }) => {
-  const { page } = designer;
+test('opening a link twice gives the same copy, also by paste and import', async ({
+  unopened: designer,
+}) => {
+  const { page, canvas } = designer;
   await designer.startFrom('single-master');
   const link = await copyLink(designer);
   await designer.saved();
@@ -87,26 +89,22 @@ test('opening a link twice gives the same copy', async ({ unopened: designer }) 
   await designer.press('new-design');
   await page.goto(link);
   await expect(designer.designName).toHaveText('One master');
-});
 
-test('a link pasted on the canvas or imported as text opens its design', async ({
-  unopened: designer,
-}) => {
-  const { page, canvas } = designer;
-  await designer.startFrom('single-master');
-  const link = await copyLink(designer);
-  await designer.press('new-design');
-  await expect(canvas.shapes('control-plane')).toHaveCount(0);
-  await canvas.root.click({ position: { x: 700, y: 5 } });
-  await page.keyboard.press('Control+v');
-  await expect(canvas.shapes('control-plane')).toHaveCount(1);
+  await test.step('a link pasted on the canvas or imported as text opens its design', async () => {
+    await designer.press('new-design');
+    await expect(canvas.shapes('control-plane')).toHaveCount(0);
+    await canvas.root.click({ position: { x: 700, y: 5 } });
+    await page.keyboard.press('Control+v');
+    await expect(canvas.shapes('control-plane')).toHaveCount(1);
 
-  await designer.press('new-design');
-  await expect(canvas.shapes('control-plane')).toHaveCount(0);
-  await designer.press('import-text');
-  await page.getByRole('textbox', namedBy('import:sourceText')).fill(link);
-  await page.getByRole('button', namedBy('import:read')).click();
-  await expect(canvas.shapes('control-plane')).toHaveCount(1);
+    const library = new LibraryDriver(page);
+    await library.start('new-design');
+    await expect(canvas.shapes('control-plane')).toHaveCount(0);
+    await library.start('import-text');
+    await page.getByRole('textbox', namedBy('import:sourceText')).fill(link);
+    await page.getByRole('button', namedBy('import:read')).click();
+    await expect(canvas.shapes('control-plane')).toHaveCount(1);
+  });
 });
 
 test('an unreadable link gives one message and changes nothing', async ({ unopened: designer }) => {

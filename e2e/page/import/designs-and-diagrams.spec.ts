@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { editedOldDiagram } from '../../../src/testing/imports/edited-old-diagram.ts';
+import { LibraryDriver } from '../../support/pages/library.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { componentSummary } from '../../support/pages/dialogs.ts';
 import { namedBy } from '../../support/labels.ts';
 import { placedIn } from '../../support/pages/canvas.ts';
-import type { UserFile } from '../../support/pages/designer-page.ts';
+import { asChosenFile, type UserFile } from '../../support/pages/designer-page.ts';
 
 const page = {
   name: 'ha-design.md',
@@ -48,9 +49,11 @@ for (const [choice, master] of [
 }
 
 test('a page with four drawings, dropped on the canvas, lists them and one opens', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, imports } = designer;
+  await designer.startFrom('single-master');
+  const before = await designer.saveFile();
   await designer.dropFiles(page);
   await imports.expectDesigns(4);
   await imports.choose(1);
@@ -67,28 +70,13 @@ test('a page with four drawings, dropped on the canvas, lists them and one opens
   for (const link of forwards) {
     expect(link.mode).toBe(link.from === standby?.id ? 'standby' : 'active');
   }
-});
 
-test('an import leaves the open design alone', async ({ unopened: designer }) => {
-  const { imports, canvas } = designer;
-  await designer.startFrom('single-master');
-  const before = await designer.saveFile();
-  await designer.openFiles(page);
-  await imports.expectDesigns(4);
-  await designer.openStored('One master');
-  await expect(imports.root).toBeHidden();
-  expect(await designer.saveFile()).toEqual(before);
-  await expect(canvas.shapes('control-plane')).toHaveCount(1);
-});
-
-test('a Mermaid file with an error shows its position; one without diagrams says so', async ({
-  designer,
-}) => {
-  await designer.dropFiles({ name: 'broken.mmd', content: 'flowchart LR\n  a --> b\n  c -->\n' });
-  await expect(designer.toast(/^broken\.mmd:[34]:/)).toHaveCount(1);
-
-  await designer.dropFiles({ name: 'notes.md', content: '# Nothing drawn here\n' });
-  await expect(designer.toast(/notes\.md.*Mermaid/)).toHaveCount(1);
+  await test.step('the design that was open is unchanged', async () => {
+    await designer.openStored('One master');
+    await expect(imports.root).toBeHidden();
+    expect(await designer.saveFile()).toEqual(before);
+    await expect(canvas.shapes('control-plane')).toHaveCount(1);
+  });
 });
 
 const whole = {
@@ -130,13 +118,23 @@ test('an unreadable file gives one clear message, and the design stays', async (
   }
   expect(await designer.saveFile()).toEqual(before);
   await expect(designer.canvas.shapes('host')).toHaveCount(8);
+
+  await test.step('a Mermaid file with an error shows its position; one without diagrams says so', async () => {
+    await designer.dropFiles({ name: 'broken.mmd', content: 'flowchart LR\n  a --> b\n  c -->\n' });
+    await expect(designer.toast(/^broken\.mmd:[34]:/)).toHaveCount(1);
+
+    await designer.dropFiles({ name: 'notes.md', content: '# Nothing drawn here\n' });
+    await expect(designer.toast(/notes\.md.*Mermaid/)).toHaveCount(1);
+  });
 });
 
 test('ten files are listed together, with one message for the unreadable ones', async ({
   designer,
 }) => {
   const { imports, canvas } = designer;
-  await designer.openFiles(
+  const chooser = designer.page.waitForEvent('filechooser');
+  await new LibraryDriver(designer.page).start('open-file');
+  const files = [
     { name: 'a.topology.json', content: json({ metadata: { name: 'first' } }) },
     {
       name: 'b.topology.yaml',
@@ -144,7 +142,8 @@ test('ten files are listed together, with one message for the unreadable ones', 
     },
     page,
     ...Array.from({ length: 7 }, (_, n) => ({ name: `bad-${n}.json`, content: '{"kind": ' })),
-  );
+  ];
+  await (await chooser).setFiles(files.map(asChosenFile));
   await imports.expectDesigns(6);
   await expect(designer.toasts).toHaveCount(1);
   await expect(designer.toast(/^bad-0\.json/)).toContainText('bad-1.json, bad-2.json');

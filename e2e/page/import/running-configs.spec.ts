@@ -124,20 +124,6 @@ networking:
   expect(cluster.dnsDomain).toBe('a.example');
 });
 
-test('the first page offers the script that collects the files', async ({ designer }) => {
-  const { page } = designer;
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', namedBy('canvas:empty.collect')).click();
-  expect((await download).suggestedFilename()).toBe('collect.sh');
-});
-
-test('the menu offers that script while a design is open', async ({ unopened: designer }) => {
-  await designer.startFrom('single-master');
-  const download = designer.page.waitForEvent('download');
-  await designer.press('download-collect-script');
-  expect((await download).suggestedFilename()).toBe('collect.sh');
-});
-
 test('a folder is chosen by keyboard, and says what its import left out', async ({ designer }) => {
   const { page, canvas, verdict } = designer;
   const folder = test.info().outputPath('prod');
@@ -155,8 +141,16 @@ test('a folder is chosen by keyboard, and says what its import left out', async 
   );
 });
 
-test('an import that asks for collect.sh offers it', async ({ designer }) => {
+test('the first page, the menu and an import that asks for collect.sh offer it', async ({
+  designer,
+}) => {
   const { page, verdict } = designer;
+  const expectScript = async (click: () => Promise<void>): Promise<void> => {
+    const [download] = await Promise.all([page.waitForEvent('download'), click()]);
+    expect(download.suggestedFilename()).toBe('collect.sh');
+  };
+  await expectScript(() => page.getByRole('button', namedBy('canvas:empty.collect')).click());
+
   await designer.openFiles(
     { name: 'inventory', content: '[masters]\nm1 ansible_host=10.0.0.11\n' },
     {
@@ -166,7 +160,8 @@ test('an import that asks for collect.sh offers it', async ({ designer }) => {
     },
   );
   await verdict.root.getByRole('button', namedBy('verdict:incomplete.label')).click();
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', namedBy('app:actions.download-collect-script')).click();
-  expect((await download).suggestedFilename()).toBe('collect.sh');
+  await expectScript(() =>
+    page.getByRole('button', namedBy('app:actions.download-collect-script')).click(),
+  );
+  await expectScript(() => designer.chooseFromMenu('download-collect-script'));
 });

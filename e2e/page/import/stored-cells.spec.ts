@@ -16,6 +16,11 @@ test('the cells of a v1 file are shown after a reload, and an answer uses them',
 }) => {
   await designer.openFiles({ name, content });
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
+  await test.step('an exported copy without the cells counts as the same design', async () => {
+    const exported = JSON.stringify(withoutPrivateValues(parseStoredDesign(content)!));
+    await designer.dropFiles({ name: 'topology.json', content: exported });
+    await expect(designer.toast('matches a design that is already in this browser')).toBeVisible();
+  });
   await designer.saved();
   await designer.reload();
   await designer.openPanel('problems');
@@ -27,12 +32,4 @@ test('the cells of a v1 file are shown after a reload, and an answer uses them',
   const { text } = await designer.saveFile();
   expect(JSON.parse(text)).toMatchObject({ failureDomains: [{ name: 'pve1' }, { name: 'pve2' }] });
   expect(text).toContain('on loan until May');
-});
-
-test('an exported copy without the cells counts as the same design', async ({ designer }) => {
-  await designer.openFiles({ name, content });
-  await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
-  const exported = JSON.stringify(withoutPrivateValues(parseStoredDesign(content)!));
-  await designer.dropFiles({ name: 'topology.json', content: exported });
-  await expect(designer.toast('matches a design that is already in this browser')).toBeVisible();
 });

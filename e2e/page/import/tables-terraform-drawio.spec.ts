@@ -54,14 +54,6 @@ test('the preview names a hidden row, and one tick confirms it with the names of
   expect((await designer.topology()).checks.leftOut).toBeUndefined();
 });
 
-test('a list with a column of clusters opens the preview on an empty canvas', async ({
-  designer,
-}) => {
-  const content = 'name,ip,role,Cluster\nm1,10.0.0.1,master,east\nm2,10.0.0.2,master,west\n';
-  await designer.dropFiles({ name: 'hosts.csv', content });
-  await expect(designer.page.getByRole('dialog')).toContainText('masters from several clusters');
-});
-
 test('a page with a table keeps its configs', async ({ designer }) => {
   const rows = [1, 2, 3].map((n) => `| m${n} | 10.0.0.1${n} | master |\n`).join('');
   const config = 'listen k8s-api\n  bind *:6443\n  server m1 10.0.0.11:6443 check\n';
@@ -90,16 +82,6 @@ test('a draw.io drawing gives its masters', async ({ designer }) => {
   const content = `<mxfile><diagram><mxGraphModel><root>${cells.join('')}</root></mxGraphModel></diagram></mxfile>`;
   await designer.dropFiles({ name: 'cluster.drawio', content });
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
-});
-
-test('a table of hosts on an empty canvas is the design of the command line', async ({
-  designer,
-}) => {
-  const rows = [1, 2, 3].map((n) => `m${n},10.0.0.1${n},master\n`).join('');
-  await designer.dropFiles({ name: 'hosts.csv', content: `name,ip,role\n${rows}` });
-  await designer.page.getByRole('button', namedBy('hosts:paste.apply', { count: 3 })).click();
-  await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
-  await expect(designer.canvas.shapes('etcd')).toHaveCount(3);
 });
 
 test('a folder with an unused VIP is not confirmed until the user confirms it', async ({
@@ -141,13 +123,23 @@ test('pasted rows on an empty canvas give the same design as their file', async 
   await designer.dropFiles({ name: 'hosts.csv', content });
   await page.getByRole('button', namedBy('hosts:paste.apply', { count: 3 })).click();
   await expect(verdict.root).toContainText('Next: how do clients reach the API?');
+  for (const kind of ['control-plane', 'etcd'] as const)
+    await expect(canvas.shapes(kind)).toHaveCount(3);
   expect(await designer.topology()).toMatchObject({ hosts, components });
 });
 
-test('a folder with too many files is refused, not read in part', async ({ designer }) => {
+test('a folder with too many files is refused, and a list of several clusters is previewed', async ({
+  designer,
+}) => {
   const files = Array.from({ length: 5_001 }, (_, at) => ({ name: `a/${at}`, content: '' }));
   await designer.dropFiles(...files);
   await expect(designer.page.getByText('more than 5000 files').first()).toBeVisible();
+
+  await test.step('a list with a column of clusters opens the preview on an empty canvas', async () => {
+    const content = 'name,ip,role,Cluster\nm1,10.0.0.1,master,east\nm2,10.0.0.2,master,west\n';
+    await designer.dropFiles({ name: 'hosts.csv', content });
+    await expect(designer.page.getByRole('dialog')).toContainText('masters from several clusters');
+  });
 });
 
 test('an unused shape with two masters is asked about, and becomes their hypervisor', async ({

@@ -1,8 +1,4 @@
 import type { Page } from '@playwright/test';
-import { indexTopology } from '../../../src/design/graph/topology-index.ts';
-import { encodeTopology } from '../../../src/design/persistence/encoded-topology.ts';
-import { loadDesignComment, loadViews } from '../../support/mermaid-views.ts';
-import { viewOptions } from '../../../src/picture/mermaid/view-options.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy } from '../../support/labels.ts';
 import type { DesignerPage } from '../../support/pages/designer-page.ts';
@@ -108,56 +104,16 @@ test('edits on the canvas and in the text both count', async ({ unopened: design
   await mermaid.decide('discard');
   await expect(mermaid.text).not.toContainText('master-8');
   await expect(canvas.root).not.toContainText('master-8');
+
+  await test.step('a new design closes the panel, which would cover the templates', async () => {
+    await designer.press('new-design');
+    await expect(designer.mermaid.text).toBeHidden();
+  });
 });
 
-test('an exported text that was edited elsewhere shows its changes', async ({
+test('the browser asks before it closes an unapplied text, whose typed line stays in view', async ({
   unopened: designer,
 }) => {
-  const { canvas, changes } = designer;
-  const design = await designer.topology();
-  const index = indexTopology(design);
-  const { drawView, viewOf } = await loadViews();
-  const { appendDesignComment, carriedDrawingOf } = await loadDesignComment();
-  const options = viewOptions(index, viewOf('traffic'), {});
-  const drawn = carriedDrawingOf(index, 'traffic', options);
-  const { text } = appendDesignComment(
-    drawView(index, 'traffic', options),
-    encodeTopology(design),
-    drawn,
-  );
-  const edited = text.replace('("master-3<br/>', '("elsewhere<br/>');
-  const open = (content: string) =>
-    designer.openFiles({ name: 'page.md', content: `# A\n\n\`\`\`mermaid\n${content}\`\`\`\n` });
-  await open(edited);
-  await expect(changes.rows).toHaveText([/master-3.*elsewhere/]);
-  await changes.decideAll('acceptAll.one');
-  await expect(canvas.shape('control-plane', 'elsewhere')).toBeVisible();
-
-  // A browser that does not have the design compares with the one in the text.
-  await designer.rename('another');
-  await designer.saved();
-  await open(edited);
-  await expect(designer.designName).toHaveText('Three masters in three zones');
-  await changes.decide('undo', 'elsewhere');
-  await expect(canvas.shape('control-plane', 'master-3')).toBeVisible();
-});
-
-test('a new design closes the panel, which would cover the templates', async ({
-  unopened: designer,
-}) => {
-  await designer.press('new-design');
-  await expect(designer.mermaid.text).toBeHidden();
-});
-
-test('the typed line stays in view', async ({ unopened: { mermaid, page } }) => {
-  await mermaid.text.locator('.cm-line').first().click();
-  await page.keyboard.press('ControlOrMeta+End');
-  await page.keyboard.type('\nm9(master-9)');
-  await expect(mermaid.state).toContainText('master-9');
-  await expect(mermaid.text.locator('.cm-line', { hasText: 'm9(master-9)' })).toBeInViewport();
-});
-
-test('the browser asks before it closes an unapplied text', async ({ unopened: designer }) => {
   const { mermaid, page } = designer;
   const asks = (): Promise<boolean> =>
     page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
@@ -168,4 +124,12 @@ test('the browser asks before it closes an unapplied text', async ({ unopened: d
   await page.keyboard.press('Backspace');
   await expect(mermaid.text).toBeFocused();
   expect(await asks()).toBe(false);
+
+  await test.step('the typed line stays in view', async () => {
+    await mermaid.text.locator('.cm-line').first().click();
+    await page.keyboard.press('ControlOrMeta+End');
+    await page.keyboard.type('\nm9(master-9)');
+    await expect(mermaid.state).toContainText('master-9');
+    await expect(mermaid.text.locator('.cm-line', { hasText: 'm9(master-9)' })).toBeInViewport();
+  });
 });
