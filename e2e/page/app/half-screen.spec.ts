@@ -21,10 +21,12 @@ test('the menu opens below its button after the window has changed its width', a
   }
 });
 
-test('the templates of the start page end above the next heading', async ({ designer }) => {
+test('the templates of the start page end above the next heading', async ({
+  unopened: designer,
+}) => {
   const { page } = designer;
   await page.setViewportSize(halfScreen);
-  await designer.reload();
+  await designer.open();
   const tile = (await page.getByRole('button', { name: /with external etcd/ }).boundingBox())!;
   const heading = (await page
     .getByRole('heading', { name: /Import an existing cluster/ })

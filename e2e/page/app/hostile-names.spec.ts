@@ -112,7 +112,7 @@ test('a file full of hostile names is drawn, listed and exported as text', async
   await expect(page).toHaveTitle(/Quorate/);
 });
 
-test('the same names typed', async ({ designer }) => {
+test('the same names typed', async ({ unopened: designer }) => {
   const { canvas, inspector, verdict } = designer;
   await designer.startFrom('single-master');
   await canvas.select(canvas.shapes('host').first());

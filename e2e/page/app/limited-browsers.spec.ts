@@ -56,7 +56,7 @@ test('the main job works without what the oldest supported browsers lack', async
     Reflect.deleteProperty(URL, 'canParse');
   });
   const designer = new DesignerPage(page);
-  await designer.open();
+
   await designer.startFrom(starter);
   await page.keyboard.press('Shift+C');
   await expect
@@ -78,7 +78,7 @@ test.describe('in Firefox', () => {
       };
     });
     const designer = new DesignerPage(page);
-    await designer.open();
+
     await designer.startFrom(starter);
     await designer.saved();
     await expect(page.locator('html')).not.toHaveAttribute('data-asked');
@@ -124,7 +124,7 @@ test('copying works if only a click may write to the clipboard, as in Safari', a
     }
   });
   const designer = new DesignerPage(page);
-  await designer.open();
+
   const clipboard = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
   await designer.startFrom(starter);
   await page.keyboard.press('Shift+C');
@@ -233,7 +233,7 @@ test('a browser that may delete designs gives advice from time to time', async (
     localStorage[key] = JSON.stringify({ ...JSON.parse(localStorage[key] ?? '{}'), backupDue: 1 });
   });
   const designer = new DesignerPage(page);
-  await designer.open();
+
   await designer.startFrom(starter);
   const hint = designer.toast(partOfLabel('app:backup.title'));
   await expect(hint).toContainText(partOfLabel('app:backup.text'));

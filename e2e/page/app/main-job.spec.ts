@@ -9,14 +9,21 @@ import {
 } from '../../support/main-job.ts';
 import { placedIn } from '../../support/pages/canvas.ts';
 
-test.use({ preloads: true });
+test.describe('with a mouse', () => {
+  test.use({ preloads: true });
 
-test('external etcd takes as many actions as stacked etcd', async ({ designer }) => {
-  await drawAndExport(designer, mouseOf(designer), 'On its own hosts');
+  test('external etcd takes as many actions as stacked etcd', async ({ designer }) => {
+    await drawAndExport(designer, mouseOf(designer), 'On its own hosts');
+  });
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  test.use({
+    viewport: { width: 390, height: 844 },
+    hasTouch: true,
+    isMobile: true,
+    preloads: true,
+  });
   test('a finger takes as many actions', async ({ designer }) => {
     const add = (card: PaletteCard) => designer.canvas.paletteEntry(card).tap();
     await drawAndExport(designer, { add, press: (each) => each.tap() }, 'On the masters');

@@ -25,13 +25,12 @@ const theirs = runCommands(
 const colleague = { name: 'colleague.json', content: writeDocument(theirs) };
 
 async function openMine(designer: DesignerPage, design = mine): Promise<void> {
-  await designer.dropFiles({ name: 'mine.json', content: writeDocument(design) });
-  await expect(designer.designName).toHaveText('payments');
+  await designer.startWith(design);
   await designer.saved();
 }
 
 test('a colleague’s file shows its changes, and each is accepted or undone', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, changes, page } = designer;
   await openMine(designer);
@@ -88,7 +87,7 @@ test('an unrelated design with the same default name opens as its own', async ({
   await expect(changes.rows).toHaveCount(2);
 });
 
-test('no link can be drawn while changes are shown', async ({ designer }) => {
+test('no link can be drawn while changes are shown', async ({ unopened: designer }) => {
   const { canvas, changes } = designer;
   const unlinked = runCommands(mine, {
     type: 'remove',
@@ -104,7 +103,7 @@ test('no link can be drawn while changes are shown', async ({ designer }) => {
 });
 
 test('a link finds its design, changes nothing unasked, and can be kept apart', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { changes, page } = designer;
   const follow = () =>
@@ -154,7 +153,9 @@ test('an edit is compared with the state when opened', async ({ unopened: design
   await expect(changes.meaning('zone-a')).toHaveText(outcomes.toReversed());
 });
 
-test('another design and a file are compared, and stay unchanged', async ({ designer }) => {
+test('another design and a file are compared, and stay unchanged', async ({
+  unopened: designer,
+}) => {
   const { changes, page } = designer;
   const addFile = async (file: { name: string; content: string }): Promise<void> => {
     const chooser = page.waitForEvent('filechooser');

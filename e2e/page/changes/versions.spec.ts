@@ -53,7 +53,7 @@ test('a version is saved, compared with later changes, and restored', async ({
 });
 
 test('two versions are compared, and one is renamed, downloaded, deleted and put back', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, changes } = designer;
   const button = (name: 'download' | 'delete' | 'putBack') =>

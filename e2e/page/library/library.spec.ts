@@ -10,9 +10,8 @@ import { shiftClock } from '../../support/clock.ts';
 
 const starter = 'stacked-3-zones';
 
-async function draw(designer: DesignerPage, title: string, name: string): Promise<void> {
-  await designer.startFrom(title);
-  await designer.rename(name);
+async function draw(designer: DesignerPage, template: string, name: string): Promise<void> {
+  await designer.startFrom(template, name);
   await designer.saved();
 }
 
@@ -106,7 +105,9 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
 });
 
-test('the open design is deleted with its last edit, and can be restored', async ({ designer }) => {
+test('the open design is deleted with its last edit, and can be restored', async ({
+  unopened: designer,
+}) => {
   const library = new LibraryDriver(designer.page);
   await draw(designer, 'single-master', 'mine');
   await designer.rename('mine, edited');
@@ -122,7 +123,7 @@ test('the open design is deleted with its last edit, and can be restored', async
 });
 
 test('all designs are exported to another browser, and overwrite nothing', async ({
-  designer,
+  unopened: designer,
   browser,
 }) => {
   const { page } = designer;
@@ -192,7 +193,7 @@ test('all designs are exported to another browser, and overwrite nothing', async
 });
 
 test('an unnamed variant gets a title, is compared, and is found on the start page', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, canvas } = designer;
   const library = new LibraryDriver(page);

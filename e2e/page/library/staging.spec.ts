@@ -1,4 +1,3 @@
-import { writeDocument } from '../../../src/design/persistence/write-document.ts';
 import { productionDesign } from '../../../src/testing/designs/production-design.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
@@ -6,18 +5,15 @@ import { label, namedBy } from '../../support/labels.ts';
 import { LibraryDriver } from '../../support/pages/library.ts';
 
 test('a copy becomes staging with one rename, and is not ready while it shares addresses', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page } = designer;
   const library = new LibraryDriver(page);
   const dialog = page.getByRole('dialog');
   const namesWith = async (word: string): Promise<number> =>
     (await designer.topology()).hosts.filter(({ name }) => name.includes(word)).length;
-  await designer.openFiles({
-    name: 'prd.topology.json',
-    content: writeDocument(productionDesign()),
-  });
-  await designer.canvas.shape('host', 'prd-master-1').waitFor();
+  await designer.startWith(productionDesign());
+
   await designer.saved();
   await library.open();
   await library.button('duplicateNamed', { name: 'Production' }).click();
@@ -51,12 +47,11 @@ test('a copy becomes staging with one rename, and is not ready while it shares a
   expect(await namesWith('prd')).toBe(4);
 });
 
-test('a third design joins the comparison, and leaves it again', async ({ designer }) => {
+test('a third design joins the comparison, and leaves it again', async ({ unopened: designer }) => {
   const { page } = designer;
   const library = new LibraryDriver(page);
   for (const template of ['stacked', 'bad-two-zones-2-1', 'stacked-3-zones']) {
-    await designer.startFrom(template);
-    await designer.rename(`my ${template}`);
+    await designer.startFrom(template, `my ${template}`);
     await designer.saved();
   }
   await library.open();

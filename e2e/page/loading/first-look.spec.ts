@@ -3,7 +3,7 @@ import { namedBy } from '../../support/labels.ts';
 
 test.use({ preloads: true });
 
-test('leaving the page stores no copy of it', async ({ designer }) => {
+test('leaving the page stores no copy of it', async ({ unopened: designer }) => {
   const { page } = designer;
   await designer.startFrom('stacked-3-zones');
   await designer.reload();
@@ -11,7 +11,7 @@ test('leaving the page stores no copy of it', async ({ designer }) => {
   expect(await page.evaluate(() => JSON.stringify(localStorage).length)).toBeLessThan(20_000);
 });
 
-test('the canvas stays in place when the verdict arrives', async ({ designer }) => {
+test('the canvas stays in place when the verdict arrives', async ({ unopened: designer }) => {
   const { page, canvas, verdict } = designer;
   let load = (): void => undefined;
   const held = new Promise<void>((resolve) => {
@@ -21,7 +21,7 @@ test('the canvas stays in place when the verdict arrives', async ({ designer }) 
     await held;
     await route.continue();
   });
-  await designer.reload();
+  await designer.open();
   await page.getByRole('button', namedBy('canvas:empty.all')).click();
   await designer.starters.choose('stacked-3-zones');
   await expect(canvas.shape('host', 'master-1')).toBeVisible();

@@ -68,8 +68,7 @@ test('after a crash, the last saved state is restored', async ({ unopened: desig
 
 test('the previous design is listed as recent', async ({ unopened: designer }) => {
   const { canvas } = designer;
-  await designer.startFrom('single-master');
-  await designer.rename('mine');
+  await designer.startFrom('single-master', 'mine');
   await designer.saved();
   const before = await designer.saveFile();
   await designer.startFrom('stacked-3-zones');
@@ -101,11 +100,10 @@ test('an edit is saved even if another design is opened right after it', async (
 });
 
 test('a damaged design is reported, kept, and does not stop the page from opening', async ({
-  designer: before,
+  unopened: before,
   context,
 }) => {
-  await before.startFrom('single-master');
-  await before.rename('sound');
+  await before.startFrom('single-master', 'sound');
   await before.saved();
   await before.page.evaluate(
     () =>

@@ -44,17 +44,7 @@ test('without storage, the browser asks until the design is in a file', async ({
   expect(await close(page)).toBe(true);
 });
 
-test('Ctrl+S saves a value that is still being typed', async ({ unopened: designer, page }) => {
-  await designer.startFrom('stacked');
-  await designer.openPanel('hosts');
-  const cell = designer.hostsCell('Address of node1');
-  await cell.click();
-  await page.keyboard.type('10.30.0.77');
-  expect((await designer.saveFile()).text).toContain('"10.30.0.77"');
-  await expect(cell).toBeFocused();
-});
-
-test('Ctrl+S saves a name or a note that is being typed on the canvas', async ({
+test('Ctrl+S saves a name, a note or a value that is being typed', async ({
   unopened: designer,
   page,
 }) => {
@@ -71,4 +61,13 @@ test('Ctrl+S saves a name or a note that is being typed on the canvas', async ({
   await page.getByRole('textbox', { name: /^Note on/ }).fill('On loan');
   expect((await designer.saveFile()).text.match(/On loan/g)).toHaveLength(1);
   await expect(page.getByRole('button', { name: /^Note on/ })).toHaveCount(1);
+
+  await test.step('Ctrl+S saves a value that is still being typed', async () => {
+    await designer.openPanel('hosts');
+    const cell = designer.hostsCell('Address of master-1');
+    await cell.click();
+    await page.keyboard.type('10.30.0.77');
+    expect((await designer.saveFile()).text).toContain('"10.30.0.77"');
+    await expect(cell).toBeFocused();
+  });
 });

@@ -8,8 +8,7 @@ import { LibraryDriver } from '../../support/pages/library.ts';
 const starter = 'single-master';
 
 test('two tabs on one design follow each other', async ({ unopened: designer, context }) => {
-  await designer.startFrom(starter);
-  await designer.rename('shared');
+  await designer.startFrom(starter, 'shared');
   await designer.saved();
   const other = new DesignerPage(await context.newPage());
   await other.open();
@@ -42,8 +41,7 @@ for (const choice of ['mine', 'theirs'] as const) {
     unopened: designer,
     context,
   }) => {
-    await designer.startFrom(starter);
-    await designer.rename('shared');
+    await designer.startFrom(starter, 'shared');
     await designer.saved();
     const page = await context.newPage();
     // A tab that hears nothing, as one that the browser has put to sleep.
@@ -86,8 +84,7 @@ test('two tabs that could not save keep both edits once there is space', async (
   unopened: designer,
   context,
 }) => {
-  await designer.startFrom(starter);
-  await designer.rename('shared');
+  await designer.startFrom(starter, 'shared');
   await designer.saved();
   const other = new DesignerPage(await context.newPage());
   await other.open();
@@ -122,8 +119,7 @@ for (const pace of ['at once', 'slowly']) {
     unopened: designer,
     context,
   }) => {
-    await designer.startFrom(starter);
-    await designer.rename('shared');
+    await designer.startFrom(starter, 'shared');
     await designer.saved();
     const page = await context.newPage();
     // Both edit before either edit is written: here, that waits until the tab goes.
