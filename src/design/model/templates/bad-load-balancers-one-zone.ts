@@ -3,7 +3,7 @@ import type { Template } from './template.ts';
 
 export const badLoadBalancersOneZone: Template = {
   id: 'bad-load-balancers-one-zone',
-  title: { en: 'Common mistake: both load balancers in one zone' },
+  title: { en: 'Both load balancers in one zone' },
   description: {
     en: 'Three stacked masters in three zones, but both load balancers in the first.',
   },

@@ -3,7 +3,7 @@ import type { Template } from './template.ts';
 
 export const badTwoZones: Template = {
   id: 'bad-two-zones-2-1',
-  title: { en: 'Common mistake: two zones, 2+1' },
+  title: { en: 'Three masters in two zones' },
   description: { en: 'Three stacked masters in two zones, with a load balancer in each.' },
   teaches: {
     en: 'If the zone with two of the three etcd members fails, etcd loses quorum. However you split the members across two zones, losing one of the zones breaks quorum. Put the third member in a third zone.',

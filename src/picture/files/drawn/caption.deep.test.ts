@@ -1,9 +1,12 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { inLanguage } from '../../../design/model/message.ts';
-import { templateById } from '../../../design/model/templates/registry.ts';
+import { templateById, templates } from '../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../design/model/topology.ts';
+import { parseTopology } from '../../../design/model/parsing/parse-topology.ts';
+import { withDesignName } from '../../../design/model/with-design-name.ts';
+import { designTitle } from '../../design-title.ts';
 import { captionOf } from './caption.ts';
 import { markPlaceholders } from '../../../testing/designs/placeholders.ts';
 import { requiredLanguageCases } from '../../../testing/texts/may-lack-chinese.ts';
@@ -11,29 +14,40 @@ import { requiredLanguageCases } from '../../../testing/texts/may-lack-chinese.t
 const template = (id: string): Topology => templateById(id)!.build();
 const caption = (design: Topology) => captionOf(indexTopology(design), { language: 'en' });
 
-it.each([
-  ['stacked-3-zones', 'Three masters in three zones'],
-  ['external-5-5-3-zones', 'Five masters with external etcd in three zones'],
-  ['stacked', 'Three masters'],
-  ['single-master', 'One master'],
-])('gives the template %s a title for people', (id, heading) => {
-  expect(caption(template(id)).heading).toBe(heading);
+describe.each(requiredLanguageCases('en', 'zh'))('in %s', (language) => {
+  it.each(templates)('opens the template $id under its title', ({ title, build }) => {
+    const shown = inLanguage(title, language);
+    const stored = parseTopology(JSON.parse(JSON.stringify(build())));
+    if (!stored.ok) throw new Error('The template does not open.');
+    const design = stored.topology;
+    const names = [design.metadata.name, title.en, inLanguage(title, 'zh')];
+    for (const name of names)
+      expect(designTitle(indexTopology(withDesignName(design, name)), language)).toBe(shown);
+  });
 });
 
-it.each(requiredLanguageCases('en', 'zh'))(
-  'opens a template of the start page under its title (%s)',
-  (language) => {
-    const titlesOf = (id: string): [onTile: string, opened: string] => [
-      inLanguage(templateById(id)!.title, language),
-      captionOf(indexTopology(template(id)), { language }).heading,
-    ];
-    for (const [onTile, opened] of ['stacked-3-zones', 'external-5-5-3-zones'].map(titlesOf))
-      expect(onTile).toBe(opened);
-    // This tile adds the cloud, to differ from the first one.
-    const [onTile, opened] = titlesOf('cloud-3-zones');
-    expect(onTile).toContain(opened);
-  },
-);
+it('keeps the title of a template when its names, addresses or workers change', () => {
+  const design = template('cloud-3-zones');
+  for (const each of [...design.hosts, ...design.failureDomains]) each.name = `prd-${each.name}`;
+  design.hosts[0]!.addresses = ['10.0.1.99'];
+  design.components = design.components.filter(({ kind }) => kind !== 'worker');
+  expect(caption(design).heading).toBe('Three masters in three zones on AWS');
+});
+
+it.each<[string, (design: Topology) => unknown, string]>([
+  ['cloud-3-zones', ({ cluster }) => (cluster.environment = 'azure'), ' in three zones'],
+  ['cloud-3-zones', (design) => (design.endpoints = []), ' in three zones'],
+  [
+    'bad-load-balancers-one-zone',
+    ({ hosts }) => (hosts.find(({ name }) => name === 'lb-2')!.failureDomain = 'zone-b'),
+    ' in three zones',
+  ],
+  ['load-balanced-masters', (design) => (design.links = []), ''],
+])('drops the title of %s when it is no longer true (%#)', (id, change, place) => {
+  const design = template(id);
+  change(design);
+  expect(caption(design).heading).toBe(`Three masters${place}`);
+});
 
 it('keeps a name of the user, and describes a changed template as it is now', () => {
   expect(caption(topology('Payments').stacked(3).build()).heading).toBe('Payments');
