@@ -159,6 +159,16 @@ it('says which VLAN the hosts keep in another network', () => {
   expect(describeSettingsLeftBehind(design, '10.7.0.0/24', '10.7.0.0/22')).toBeUndefined();
 });
 
+it('names several VLANs in the plural', () => {
+  const builder = cluster().with(({ hosts }) =>
+    hosts.forEach((host, at) => (host.vlan = at === 0 ? 410 : 411)),
+  );
+  const design = moved(builder, '10.7.0.0/24');
+  expect(
+    renderMessage(describeSettingsLeftBehind(design, '10.0.0.0/24', '10.7.0.0/24')!, 'en'),
+  ).toContain('still have VLANs 410 and 411.');
+});
+
 it('takes the neighbours along if their zones share a layer-2 network', () => {
   const design = inThreeNetworks(3).build();
   for (const zone of design.failureDomains) zone.segment = 'net-1';

@@ -2,11 +2,12 @@ import { joinMessagesWith, localizedTexts, message, type Message } from '../../m
 import { cidrContains, cidrsOverlap, parseCidr } from '../../model/network/ip.ts';
 import { propertyLabels } from '../../model/properties/registry.ts';
 import type { Topology } from '../../model/topology.ts';
+import { joinWithAnd } from '../../model/wording/join-list.ts';
 
 const texts = localizedTexts({
   settings: 'These settings still refer to an address in {cidr}: {settings}.',
   vlans:
-    'The hosts in {cidr} still have VLAN {vlans}. If this network uses another VLAN, change it on these hosts.',
+    'The hosts in {cidr} still have {count|VLAN|VLANs} {vlans}. If this network uses another VLAN, change it on these hosts.',
   sentences: '{one} {next}',
 });
 
@@ -48,7 +49,9 @@ export function describeSettingsLeftBehind(
   const vlans = [...new Set(moved.flatMap(({ vlan }) => vlan?.toString() ?? []))];
   const notes = [
     ...(settings[0] ? [message(texts.settings, { cidr: from, settings })] : []),
-    ...(vlans[0] ? [message(texts.vlans, { cidr: to, vlans })] : []),
+    ...(vlans[0]
+      ? [message(texts.vlans, { cidr: to, count: vlans.length, vlans: joinWithAnd(vlans) })]
+      : []),
   ];
   return notes[0] && joinMessagesWith(texts.sentences, notes);
 }
