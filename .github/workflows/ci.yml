@@ -30,7 +30,7 @@ jobs:
         with:
           go-version-file: e2e/lab/tools/kubernetes/go.mod
           cache-dependency-path: e2e/lab/tools/*/go.sum
-      # For talosctl, which Debian does not have.
+      # For the programs that Debian does not have, such as talosctl and kube-apiserver.
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none

@@ -8,7 +8,7 @@ import { toolsFolder } from '../lab/programs.ts';
 
 const tools = toolsFolder(path.resolve(import.meta.dirname, '../..'));
 
-/** `npm run lab:tools` builds the programs, if Go is installed. */
+/** `npm run lab:tools` provides the programs. */
 export const isBuilt = ['kubeadm', 'kube-apiserver', 'etcd'].every((name) =>
   existsSync(path.join(tools, name)),
 );

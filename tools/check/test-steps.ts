@@ -113,7 +113,7 @@ export function deepSuite(): Suite {
     ),
     which('go') === null
       ? 'Go is not installed, so a stand-in plays kube-apiserver, and kubeadm reads no file.'
-      : 'The first run downloads and compiles kubeadm, kube-apiserver and etcd with Go. That takes about 10 minutes more.',
+      : 'The first run downloads and compiles kubeadm, kubectl and etcd with Go. That takes about 5 minutes more.',
     'It installs Chromium if there is none. With QUORATE_NO_INSTALL=1, it installs no package.',
   ].join('\n');
   return {

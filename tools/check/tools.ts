@@ -40,6 +40,7 @@ export const PROGRAMS = {
   openssl: { apt: ['openssl'] },
   'ansible-inventory': { apt: ['ansible-core'] },
   promtool: { apt: ['prometheus'] },
+  'kube-apiserver': { apt: [], conda: 'kubernetes-server=1.34' },
   talosctl: { apt: [], conda: 'talosctl=1.12' },
   weed: { apt: [], conda: 'seaweedfs=4.18' },
   rclone: { apt: ['rclone'] },

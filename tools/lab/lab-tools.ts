@@ -1,16 +1,17 @@
 /**
- * `npm run lab:tools` builds kubeadm, kubectl, kube-apiserver and etcd for the lab, from the Go modules
- * pinned in `e2e/lab/tools`. Without Go, it prints a message and changes nothing. The lab then uses
- * a stand-in for kube-apiserver and says so.
+ * `npm run lab:tools` builds kubeadm, kubectl and etcd for the lab, from the Go modules pinned in
+ * `e2e/lab/tools`. Next to them, it links the installed kube-apiserver, because compiling it
+ * takes too long. Without Go or kube-apiserver, the lab uses a stand-in and says so.
  *
  * With `--whole`, it builds the programs of whole clusters instead. Only their preparation asks for it.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { which } from '../check/tools.ts';
+import { findProgram, which } from '../check/tools.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
+const isWhole = process.argv.includes('--whole');
 const MODULES = path.join(ROOT, 'e2e/lab/tools');
 const TARGET =
   process.env['QUORATE_LAB_TOOLS'] ?? path.join(ROOT, 'node_modules/.cache/quorate-lab');
@@ -52,7 +53,6 @@ function flannelMain() {
   });
   const main = readFileSync(path.join(JSON.parse(about).Dir, 'main.go'), 'utf8');
   const file = path.join(TARGET, 'flanneld.go');
-  mkdirSync(TARGET, { recursive: true });
   writeFileSync(file, main.replace(`_ "${FLANNEL}/pkg/backend/tencentvpc"`, ''));
   return file;
 }
@@ -79,24 +79,38 @@ function wholePrograms(): Program[] {
   ];
 }
 
+/** Compiling takes about 40% less time without inlining, debug data and early garbage collection. */
+const compiler = isWhole
+  ? { flags: [], env: {} }
+  : { flags: ['-gcflags=all=-l -dwarf=false'], env: { GOGC: 'off', GOMEMLIMIT: '1GiB' } };
+
 function build(go: string, { name, folder, source, linked = [], tags = '' }: Program) {
   console.log(`Building ${name}`);
   const linker = ['-s', '-w', ...linked.map((value) => `-X ${value}`)].join(' ');
-  const flags = ['-mod=mod', `-tags=${tags}`, `-ldflags=${linker}`];
+  const flags = ['-mod=mod', `-tags=${tags}`, `-ldflags=${linker}`, ...compiler.flags];
   const { status } = spawnSync(go, ['build', ...flags, '-o', path.join(TARGET, name), source], {
     cwd: path.join(MODULES, folder),
+    env: { ...process.env, ...compiler.env },
     stdio: ['ignore', 'inherit', 'inherit'],
     timeout: 20 * 60_000,
   });
   return status === 0;
 }
 
-const programs = process.argv.includes('--whole')
+function linkApiServer() {
+  const found = findProgram('kube-apiserver');
+  const target = path.join(TARGET, 'kube-apiserver');
+  rmSync(target, { force: true });
+  if ('path' in found) symlinkSync(found.path, target);
+  else console.log(found.missing);
+}
+
+mkdirSync(TARGET, { recursive: true });
+if (!isWhole) linkApiServer();
+
+const programs = isWhole
   ? wholePrograms()
-  : [
-      { name: 'etcd', folder: 'etcd', source: '.' },
-      ...['kubeadm', 'kubectl', 'kube-apiserver'].map(ofKubernetes),
-    ];
+  : [{ name: 'etcd', folder: 'etcd', source: '.' }, ...['kubeadm', 'kubectl'].map(ofKubernetes)];
 const go = which('go');
 const stamp = path.join(TARGET, 'modules.txt');
 const wanted = Array.from(new Set(programs.map(({ folder }) => folder)), moduleFile).join('');
@@ -104,7 +118,6 @@ const isBuilt = programs.every(({ name }) => existsSync(path.join(TARGET, name))
 if (go === null) {
   console.log('Go is not installed: the lab will play kube-apiserver by a stand-in.');
 } else if (!isBuilt || !existsSync(stamp) || readFileSync(stamp, 'utf8') !== wanted) {
-  mkdirSync(TARGET, { recursive: true });
   if (programs.every((program) => build(go, program))) writeFileSync(stamp, wanted);
   else {
     console.error(
