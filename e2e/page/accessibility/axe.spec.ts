@@ -181,6 +181,8 @@ test('axe finds no violations in dialogs and menus, nor on a narrow page', async
     await dock
       .getByRole('button', { name: partOfLabel(`app:actions.show-${sheet}`) })
       .press('Enter');
+    // Plain text stands in for the editor while that loads.
+    if (sheet === 'mermaid') await designer.view.getByRole('textbox').waitFor();
     await expectAccessible(designer, `narrow: ${sheet}`);
   }
 });
