@@ -34,6 +34,8 @@ export async function doMainJob(
 
 async function mainJob(page: UserPage, address: string, downloads: string): Promise<string> {
   await page.open(address);
+  // The palette is visible before its script has run.
+  await page.see('.react-flow__pane');
   await page.drag(byId(testIds.paletteItem('load-balancer')), { x: 700, y: 400 });
   await page.see(byId(testIds.nextStep), /^Next: masters$/);
   await page.see(canvas, /^lb-1$/);
