@@ -49,6 +49,12 @@ it.each<[string, (design: Topology) => unknown, string]>([
   expect(caption(design).heading).toBe(`Three masters${place}`);
 });
 
+it('names the witness as the choice of etcd does, also if a master is in its zone', () => {
+  const design = template('two-sites-witness');
+  design.hosts.find(({ name }) => name === 'master-4')!.failureDomain = 'zone-c';
+  expect(caption(design).heading).toBe('Four masters in three zones, with a witness');
+});
+
 it('keeps a name of the user, and describes a changed template as it is now', () => {
   expect(caption(topology('Payments').stacked(3).build()).heading).toBe('Payments');
   expect(caption(topology('stacked-3-zones').stacked(5).build()).heading).toBe('Five masters');
